@@ -1,5 +1,6 @@
 import type { Check, CheckSpecs } from '../contracts/lab/index.ts';
 import { adviseOn } from './advice/advise.ts';
+import { leftOff, outageOf, type Outage } from './advice/switched-off.ts';
 import { unappliedFile } from './advice/unapplied-file.ts';
 import { remarkOnAnswer } from './advice/wrong-answer.ts';
 import { rightAnswers } from './checks/answer.ts';
@@ -7,7 +8,9 @@ import { evaluateOver, fillExpressions } from './checks/expression.ts';
 import { runCheck, type CheckContext, type CheckResult } from './checks/index.ts';
 import { hurriedLister } from './checks/named-objects.ts';
 import { listObjects } from './checks/objects.ts';
+import { runOnNode } from './checks/on-node.ts';
 import type { Goal, Scene } from './scene.ts';
+import { withStateOfPods } from './sightings/state-of-pods.ts';
 
 export interface Grade extends CheckResult {
   /** A remark on what was found, from the author or from `advice/`. */
@@ -19,7 +22,9 @@ export interface Grade extends CheckResult {
   /** An `always` check was broken. */
   readonly needsReset?: boolean;
   /** It failed while this component, without which the API serves nothing, did not run. */
-  readonly outage?: 'etcd' | 'kube-apiserver' | undefined;
+  readonly outage?: Outage | undefined;
+  /** Markdown. Which component or node that it needs the learner has left off. */
+  readonly leftOff?: string | undefined;
 }
 
 const WAS_BROKEN = { fallback: 'This stopped being true at some point during the step.' };
@@ -146,9 +151,18 @@ export class Grader {
     // Applying a file does not help with a rehearsal that the learner has yet to run.
     const aboutCluster = failing.map(({ check }) => check).filter((check) => !check.rehearsal?.byLearner);
     const unapplied = await this.#unapplied(step, aboutCluster, context);
+    const off = await leftOff(
+      graded.filter(([check]) => aboutCluster.includes(check)),
+      context,
+    ).catch(() => undefined);
     return graded.map(([check, grade]) => [
       check,
-      { ...grade, ...advice?.get(check), ...(unapplied && check === aboutCluster[0] && { unapplied }) },
+      {
+        ...grade,
+        ...advice?.get(check),
+        ...(unapplied && check === aboutCluster[0] && { unapplied }),
+        ...(check === off?.check && { leftOff: off.sentence }),
+      },
     ]);
   }
 
@@ -168,8 +182,9 @@ export class Grader {
     };
     const isConstraint = step.constraints.includes(check);
     const outcome = await this.#run(key, check, { ...context, memory, reportProgress, isConstraint });
-    const outage = outcome.passed || !needsControlPlane(check) ? undefined : outageOf(context);
-    const result = outage ? { ...outcome, outage } : outcome;
+    const outage = outcome.passed ? undefined : outageOf(check, context);
+    const seen = outcome.passed || outage ? undefined : await withStateOfPods(outcome.seen, context);
+    const result = { ...outcome, ...(outage && { outage }), ...(seen && { seen }) };
     const hint = result.passed ? undefined : await nearMiss(check, { ...context, memory });
     if (context.signal.aborted) return { ...result, hint };
     const firstHint = check.hints_when.length > 0 ? this.#firstHint(key, hint) : '';
@@ -201,27 +216,23 @@ export class Grader {
   }
 }
 
-function needsControlPlane({ answer, component, machine, requested, loaded, onNode }: Check): boolean {
-  if (onNode) return /\b(kubectl|etcdctl|crictl|curl|openssl) /.test(onNode.run);
-  return !(answer ?? component ?? machine ?? requested ?? loaded);
-}
-
-function outageOf({ cluster }: CheckContext): Grade['outage'] {
-  const components = cluster.capability('components')?.list() ?? [];
-  return (['etcd', 'kube-apiserver'] as const).find((name) =>
-    components.some(({ id, running }) => id === name && !running),
-  );
-}
-
 async function nearMiss(check: Check, context: CheckContext): Promise<string | undefined> {
   if (check.answer?.kind === 'text' && typeof context.given === 'string')
     return answerRemark(check.answer, context.given, context);
-  for (const { cel, say } of check.hints_when) {
-    if ((await evaluateOver(cel, context).catch(() => false)) !== true) continue;
+  for (const { say, ...condition } of check.hints_when) {
+    if (!(await holds(condition, context).catch(() => false))) continue;
     // Double braces that hold no CEL are text, such as a Helm template.
     return fillExpressions(say, context).catch(() => say);
   }
   return undefined;
+}
+
+async function holds(
+  { cel, onNode }: Omit<Check['hints_when'][number], 'say'>,
+  context: CheckContext,
+): Promise<boolean> {
+  if (cel !== undefined && (await evaluateOver(cel, context)) !== true) return false;
+  return !onNode || (await runOnNode(onNode, context)).code === 0;
 }
 
 /** A wrong answer is graded again in every round, so its remark is remembered rather than listed for again. */

@@ -41,7 +41,7 @@ export function briefOf(
     asks: [shown(html), question && `Question: ${shown(question.prompt)}`, options, labels]
       .filter(Boolean)
       .join('\n\n'),
-    // The message of a check that fails often says what to do, and what it saw never does.
+    // The tip of a check that fails often says what to do, and what it saw never does.
     checks: checks.map(({ name, state, seen }) => ({ name: shown(name), state, ...(seen && { seen: shown(seen) }) })),
     commands: commands.map((command) => ({ ...command, commandLine: redactor.command(command.commandLine) })),
     // An image that cannot be pulled may be the exercise.
@@ -80,7 +80,7 @@ export function textOf({ request, title, asks, checks, commands, limits, areSecr
 }
 
 /** For the HTML that Orrery has made of Markdown, which escapes by number. */
-function markdownOf(html: string): string {
+export function markdownOf(html: string): string {
   return html
     .replaceAll(/<pre[^>]*><code[^>]*>([^]*?)\n?<\/code><\/pre>/g, '```\n$1\n```\n')
     .replaceAll(/<\/?code[^>]*>/g, '`')

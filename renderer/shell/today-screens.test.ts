@@ -85,7 +85,7 @@ test('the name of a rep’s file opens the editor', async () => {
 });
 
 test.each([undefined, MISS])('what is still wrong is shown in the first try and in a later one', async (outcome) => {
-  await showRep({ outcome, remarks: ['Something was created.'] });
+  await showRep({ outcome, remarks: [{ finding: 'Something was created.' }] });
   expect(screen.queryByText('Something was created.')).not.toBeNull();
 });
 

@@ -57,6 +57,8 @@ export class Bench {
   task!: TaskRun;
   /** How often `lab error` has run. */
   adviceRequests = 0;
+  /** What a job has to print beside its verdict. */
+  readonly notes: string[] = [];
   #open: ChapterRun | TaskRun | undefined;
   /** A line can cut the API server off without a write, so checks list again after each. */
   #linesPlayed = 0;

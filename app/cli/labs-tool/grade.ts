@@ -9,9 +9,22 @@ import { Filler } from '../../practice/tasks/variables.ts';
 import { withoutRequests } from '../../grading/checks/requested.ts';
 import type { Bench } from './bench.ts';
 import { scanChapters } from './built-chapters.ts';
+import { printed, toldInRep, toldInStep, toldInTask, wordingProblems } from './feedback.ts';
 import { afterMovedIncidents } from './moved-incidents-case.ts';
 import { afterSplits } from './split-case.ts';
 import { attemptTask, describeResult } from './task-proofs.ts';
+
+function toPattern(source: string, context: z.RefinementCtx): RegExp {
+  try {
+    return new RegExp(source);
+  } catch (error) {
+    context.addIssue({ code: 'custom', message: (error as Error).message });
+    return z.NEVER;
+  }
+}
+
+/** One regular expression, or several. */
+const patterns = z.preprocess((written) => [written ?? []].flat(), z.array(z.string().transform(toPattern))).optional();
 
 const gradingCase = z.object({
   id: z.string(),
@@ -25,6 +38,8 @@ const gradingCase = z.object({
   call: z.union([z.string(), z.array(z.string())]).default([]),
   wait: z.number().nonnegative().optional(),
   should: z.enum(['pass', 'fail']),
+  says: patterns,
+  mustNotSay: patterns,
 });
 export type GradingCase = z.infer<typeof gradingCase>;
 
@@ -34,6 +49,8 @@ const taskCase = gradingCase.pick({ id: true, what: true, commands: true, answer
   task: z.string(),
   seed: z.number().int().nonnegative().default(0),
   points: z.number().optional(),
+  says: patterns,
+  mustNotSay: patterns,
 });
 type TaskCase = z.infer<typeof taskCase>;
 
@@ -111,17 +128,29 @@ export async function* gradeInChapter(
   const hasPassed = await bench.eventually(passes, wait * 1_000 * speed, 2_000 * speed);
   if (hasPassed && should === 'fail') yield 'should fail, but passes';
   if (!hasPassed && should === 'pass') yield `should pass, but fails: ${bench.explain(run.step(step))}`;
+  const told = await toldInStep(bench, step, answer !== undefined);
+  bench.notes.push(...printed(told));
+  yield* wordingProblems(told, attempt);
 }
 
 /** Plays one attempt at a task, which passes with full marks. The case may use the task's variables. */
-export async function* gradeTaskCase(attempt: TaskCase, drawn: DrawnTask, bench: Bench): AsyncIterable<string> {
+export async function* gradeTaskCase(
+  attempt: TaskCase,
+  drawn: DrawnTask,
+  bench: Bench,
+  isRep = false,
+): AsyncIterable<string> {
   const { commands, should, points } = attempt;
   const filler = new Filler(drawn.values);
   const solve = commands.map((line) => mayFail(filler.text(line)));
   const answer = typeof attempt.answer === 'string' ? filler.text(attempt.answer) : attempt.answer;
   if (filler.unfilled[0]) throw new Error(`the task has no variable ${filler.unfilled[0].name}`);
   await bench.openTask(drawn);
+  const atStart = isRep && (await bench.task.gradeNow());
   const result = await attemptTask(bench, { solve, answer });
+  const told = atStart ? toldInRep(result, atStart, bench, answer) : toldInTask(result);
+  bench.notes.push(...printed(told));
+  yield* wordingProblems(told, attempt);
   if ((result.score === 1) !== (should === 'pass')) yield `should ${should}, but ${describeResult(result, bench)}`;
   else if (points !== undefined && points !== result.points)
     yield `should score ${points}, but ${describeResult(result, bench)}`;

@@ -32,6 +32,8 @@ type JobPart = Pick<ClusterJob, 'title' | 'run'>;
 export interface Outcome {
   readonly title: string;
   readonly problems: readonly string[];
+  /** What the learner would be told. Each may have several lines. */
+  readonly notes?: readonly string[];
   readonly ms?: number;
   /** It ran `lab error`, whose code the proof cache does not cover. */
   readonly hasUsedAdvice?: boolean;
@@ -71,6 +73,7 @@ async function work(
     report({
       title: job.title,
       problems,
+      notes: [...benches.values()].flatMap((bench) => bench.notes.splice(0)),
       ms: performance.now() - started,
       hasUsedAdvice: adviceRequests() > adviceBefore,
     });

@@ -50,7 +50,7 @@ describe('on a cluster', () => {
 
     await label({ rack: 'new' });
     expect(run.view().steps.map((step) => step.state)).toEqual(['done', 'open']);
-    expect(kept().message).toBe('Use a label.');
+    expect(kept().tip).toBe('Use a label.');
     expect(openStepOf(run.view())?.checks.map(({ seen }) => seen)).toEqual([
       undefined,
       expect.stringMatching(/^This held in the step “Label the disk”, but does not now: A disk is fast\./),

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { EXAM_IDS } from '../../contracts/practice/index.ts';
 import type { LoadedChapter } from '../../course/index.ts';
+import { continuedChapters } from '../../course/gains.ts';
 import { formatProblem } from '../../course/loader/front-matter.ts';
 import { loadGlossary } from '../../course/loader/glossary.ts';
 import { warningsOf } from '../../course/loader/loader.ts';
@@ -15,6 +16,7 @@ import { CHALLENGE_IDS, workspaceIdOf } from '../../challenges/challenge.ts';
 import { challengeJobs } from './challenge-jobs.ts';
 import { Bench } from './bench.ts';
 import { scanChapters } from './built-chapters.ts';
+import { chapterFeedbackJob, feedbackSummary, practiceFeedbackJob } from './feedback-jobs.ts';
 import { recordingJobs, recordingProofs } from './figures/figure-jobs.ts';
 import { gradeCase, gradeTaskCase, readCases } from './grade.ts';
 import { foreign, inRealTime, kindCluster, simulated } from './ground.ts';
@@ -29,7 +31,7 @@ import { chapterInputs, provedChapter } from './proof-inputs.ts';
 import { proofsOf, routesAndSolutionPass, solutionPasses } from './proofs.ts';
 import { repJobs } from './rep-jobs.ts';
 import { parseShard, shareOf } from './shard.ts';
-import { taskJobs } from './task-jobs.ts';
+import { taskJobs, variantJobs } from './task-jobs.ts';
 import { GOALS } from '../../shared/goals/goals.ts';
 import { planOf } from '../../shared/goals/plan.ts';
 import { blankRecords } from './blank-records.ts';
@@ -57,6 +59,7 @@ const USAGE = `npm run labs -- check [CHAPTER|TASK|REP...] prove every chapter, 
                   --exam-conditions         only that the tasks' solutions pass when typed on their host
                   --text                    only the proofs that need no cluster
                   --why                     only that Why finds each fault and raises no false alarm
+                  --feedback                only the wrong solutions, and print what the learner is told after each
                   --sweep N                 only the sweep: each fault alone, and N combinations of faults, which --seed draws
                   --sample N                with --sweep: only N of its plays, always the same ones
                   --step ID                 only the faults, alternative and wrong solutions of one step, drill or incident
@@ -71,6 +74,7 @@ npm run labs -- record [CHAPTER|FIGURE...]  record all figures, or the named one
                   --what-if, SITUATION...   record situations instead, with --kind NAME those that kind can play
                   --faults [FAULT...]       record Why's words about the sweep's faults instead
 npm run labs -- grade FILE [CHAPTER|ID...]  play the grading cases in a JSON file
+                  --feedback                print what the learner is told after each
 npm run labs -- mutate [TASK...]            list the mutants of the solutions that still get full points
                   --changed COMMIT          of the tasks that differ from that commit
 npm run labs -- list [--json]               list the chapters, tasks, skills, reps and situations; the JSON also has the goals
@@ -102,6 +106,7 @@ const OPTIONS = {
   'what-if': { type: 'boolean' },
   text: { type: 'boolean' },
   why: { type: 'boolean' },
+  feedback: { type: 'boolean' },
   course: { type: 'boolean' },
   routes: { type: 'boolean' },
   cache: { type: 'boolean' },
@@ -131,6 +136,11 @@ function report({ title, problems, ms }: Outcome): void {
   const took = ms === undefined ? '' : ` (${(ms / 1_000).toFixed(1)} s)`;
   console.log(`${problems.length === 0 ? 'ok    ' : 'FAILED'} ${title}${took}`);
   for (const line of problems.flatMap((problem) => problem.split('\n'))) console.log(`       ${line}`);
+}
+
+function reportWithNotes(outcome: Outcome): void {
+  report(outcome);
+  for (const line of outcome.notes?.flatMap((note) => note.split('\n')) ?? []) console.log(`       ${line}`);
 }
 
 function lanesFor({ jobs, kind }: Flags, names: readonly string[]): number {
@@ -345,7 +355,39 @@ function sweepPlays(situations: SituationLibrary, flags: Flags): Job[] {
   return sample === undefined ? jobs : fixedSample(jobs, Number(sample));
 }
 
+/** Without names, all chapters, or with `--tasks` or `--reps` all of those. */
+function feedbackJobs(names: readonly string[], flags: Flags): Job[] {
+  const scanned = scanChapters(folderOf(flags));
+  const libraryOf = librariesOf(flags);
+  const all = flags.tasks ? new TaskLibrary(folderOf(flags)) : flags.reps && new RepLibrary(folderOf(flags));
+  const everything = all ? all.summaries.map(({ id }) => id) : scanned.chapters.map(({ chapter }) => chapter.id);
+  return (names.length > 0 ? names : everything).flatMap((id) => {
+    const library = libraryOf(id);
+    if (!library.has(id)) {
+      const loaded = find(scanned, id);
+      const continued = continuedChapters(loaded.chapter, scanned.chapters).map(({ chapter }) => chapter);
+      return chapterFeedbackJob({ ...loaded, continued }, flags.step);
+    }
+    return variantJobs(
+      () => library.find(id),
+      { isTextOnly: false, variant: flags.variant, seed: seedOf(flags) },
+      (_, name, seed) => practiceFeedbackJob(name, () => library.draw(id, seed), library instanceof RepLibrary),
+    );
+  });
+}
+
+async function tellFeedback(names: readonly string[], flags: Flags): Promise<void> {
+  if (flags.kind !== undefined) throw new Error('--kind does not apply to --feedback');
+  const notes: string[] = [];
+  await runJobs(feedbackJobs(names, flags), lanesFor(flags, names), tools, (outcome) => {
+    reportWithNotes(outcome);
+    notes.push(...(outcome.notes ?? []));
+  });
+  if (!isLane) console.log([...feedbackSummary(notes), `${total.passed} passed, ${total.failed} failed`].join('\n'));
+}
+
 async function check(allNames: readonly string[], flags: Flags): Promise<void> {
+  if (flags.feedback) return tellFeedback(allNames, flags);
   const challengeNames = allNames.filter((name) => CHALLENGE_IDS.some((id) => workspaceIdOf(id) === name));
   const situations = new SituationLibrary(labs);
   const situationNames = allNames.filter((name) => flags.folder === undefined && situations.has(name));
@@ -430,11 +472,16 @@ async function grade(file: string, names: readonly string[], flags: Flags): Prom
       ground: simulated,
       run: (bench) =>
         'task' in attempt
-          ? gradeTaskCase(attempt, libraryOf(attempt.task).draw(attempt.task, attempt.seed), bench)
+          ? gradeTaskCase(
+              attempt,
+              libraryOf(attempt.task).draw(attempt.task, attempt.seed),
+              bench,
+              libraryOf(attempt.task) instanceof RepLibrary,
+            )
           : gradeCase(attempt, find(scanned, attempt.chapter), bench),
     };
   });
-  await runJobs(jobs, lanesFor(flags, names), tools, report);
+  await runJobs(jobs, lanesFor(flags, names), tools, flags.feedback ? reportWithNotes : report);
   if (!isLane) console.log(`${total.passed} of ${cases.length} graded right`);
 }
 

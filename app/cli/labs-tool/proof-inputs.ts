@@ -91,7 +91,7 @@ function playedCheck({ answer, ...check }: Check): Check {
     name: undefined,
     failure_message: undefined,
     seen: undefined,
-    hints_when: check.hints_when.map(({ cel }, index) => ({ cel, say: `Hint ${index + 1}.` })),
+    hints_when: check.hints_when.map((hint, index) => ({ ...hint, say: `Hint ${index + 1}.` })),
     ...(answer && { answer: { ...answer, wrong, why: undefined, otherwise: undefined } }),
   };
 }

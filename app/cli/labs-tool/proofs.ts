@@ -27,7 +27,7 @@ const WRONG_STAYS_WRONG_MS = 90_000;
 const REAL_WRONG_STAYS_WRONG_MS = 12_000;
 const IDLE_STRIDE_MS = 60_000;
 
-async function solve(step: Step, bench: Bench, lines = step.solve): Promise<void> {
+export async function solve(step: Step, bench: Bench, lines = step.solve): Promise<void> {
   if (lines === step.solve) bench.tell(`${step.id}: the solution`);
   await bench.play(lines);
   if (!(await bench.completes(step))) throw new Error(`step ${step.id} is not done: ${bench.explain(step)}`);
@@ -50,6 +50,8 @@ async function* readSlowly(step: Step, bench: Bench): AsyncIterable<string> {
   const isDone = (): Promise<boolean> => bench.check().then(() => bench.stepView(step.id).state === 'done');
   if ((await bench.eventually(isDone, READING_MS, IDLE_STRIDE_MS)) && !step.passive)
     yield `step ${step.id} completes while the learner only reads`;
+  for (const [id, { leftOff }] of bench.run.grader.resultsOf(step))
+    if (leftOff) yield `check ${step.id}/${id} takes what the chapter has off for the learner's doing: ${leftOff}`;
   for (const { id, role, state } of bench.stepView(step.id).checks) {
     if (role === 'constraint' && state === 'failing')
       yield `constraint ${step.id}/${id} is broken before the learner does anything`;
@@ -67,7 +69,11 @@ async function tryFault({ symptom = {}, revert }: Fault, step: Step, bench: Benc
     throw new Error('its revert does not remove it');
 }
 
-async function tryWrong({ solve: lines, fails }: Step['wrong'][number], step: Step, bench: Bench): Promise<void> {
+export async function tryWrong(
+  { solve: lines, fails }: Step['wrong'][number],
+  step: Step,
+  bench: Bench,
+): Promise<void> {
   await bench.play(lines);
   const least = bench.cluster.provider === 'sim' ? WRONG_STAYS_WRONG_MS : REAL_WRONG_STAYS_WRONG_MS;
   const limit = Math.max(least, ...step.checks.map(({ within }) => (within ? milliseconds(within) : 0)));

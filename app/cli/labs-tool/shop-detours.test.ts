@@ -68,7 +68,7 @@ describe('the shop after a detour', { timeout: 120_000 }, () => {
     expect(await completes('deploy')).toBe(true);
     await bench.play(['kubectl uncordon worker-2']);
     expect(await completes('maintenance')).toBe(false);
-    expect(checkOf('maintenance', 'drained').hint).toContain('drain <code>worker-1</code>');
+    expect(checkOf('maintenance', 'drained').finding).toContain('drain <code>worker-1</code>');
 
     await bench.play([...drain('worker-1'), ...drain('worker-2')]);
     expect(await completes('maintenance')).toBe(true);
@@ -78,19 +78,19 @@ describe('the shop after a detour', { timeout: 120_000 }, () => {
     await open('051-release-from-a-pipeline');
     await bench.run.skip('deploy');
     await bench.check();
-    expect(checkOf('rights', 'may-change').message).not.toContain('role.yaml');
+    expect(checkOf('rights', 'may-change').finding ?? '').not.toContain('role.yaml');
 
     await bench.play(editsOf('rights'));
-    expect(checkOf('rights', 'may-change').message).toMatch(/role\.yaml<\/code> differs from the cluster.*deployments/);
+    expect(checkOf('rights', 'may-change').finding).toMatch(/role\.yaml<\/code> differs from the cluster.*deployments/);
 
     await bench.play(['kubectl apply -f role.yaml']);
-    expect(checkOf('rights', 'passed').message).not.toContain('role.yaml');
+    expect(checkOf('rights', 'passed').finding ?? '').not.toContain('role.yaml');
   });
 
   test('a file is not blamed for what a later command changed', async () => {
     await open('039-run-the-shop');
     await bench.play(editsOf('serve'));
-    expect(checkOf('serve', 'runs').hint).toMatch(/differs from the cluster.*does not have it/);
+    expect(checkOf('serve', 'runs').finding).toMatch(/differs from the cluster.*does not have it/);
     await bench.play([APPLY, 'kubectl scale deployment/shop --replicas=0']);
     expect(checkOf('serve', 'runs').state).toBe('failing');
     expect(JSON.stringify(bench.stepView('serve'))).not.toContain('differs from the cluster');

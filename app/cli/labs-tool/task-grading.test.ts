@@ -47,5 +47,5 @@ test('grading tells when the learner worked on after a failed round, and when th
     .mockImplementationOnce((ms) => typeAsLearner(cluster, BREAK).then(() => advance(ms)));
   const { checks } = await run.grade(undefined, { waitMs: 20_000, onAmended });
   expect(onAmended).toHaveBeenCalled();
-  for (const { message } of checks.slice(0, 2)) expect(message).toContain('The API server is not running.');
+  for (const { finding } of checks.slice(0, 2)) expect(finding).toContain('The API server is not running.');
 });

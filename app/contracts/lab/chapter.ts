@@ -29,7 +29,7 @@ export const relativePath = z
   .refine((file) => !/^[/\\]|:/.test(file) && !file.split(/[/\\]/).includes('..'), 'must be a path inside the folder');
 /** A shell command for a simulated node. It never runs on the host or on a real node. */
 const nodeCommand = z.strictObject({ node: z.string(), run: z.string() });
-/** What a task shows when a command fails: a phrase, and the output of a second command. */
+/** What is shown when a command fails: in a task a phrase, and anywhere the output of a second command. */
 const commandFinding = { expected: z.string().optional(), found: z.string().optional() };
 /** YAML reads an unquoted 3 as a number. */
 const answers = z.array(z.union([z.string(), z.number().transform(String)]));
@@ -255,6 +255,7 @@ export const check = z
     requires: z.string().optional(),
     /** The symptom whenever it fails, with no cause and no remedy. It is told where the check's type has no detail to tell. */
     seen: z.string().optional(),
+    /** The tip: what is required, or where to look. Of a constraint: what has happened. */
     failure_message: z.string().optional(),
     /** Replaces these fields where a later step `keeps` the check, if less than all of it has to last. */
     keptAs: z
@@ -264,7 +265,14 @@ export const check = z
         failure_message: z.string().exactOptional(),
       })
       .optional(),
-    hints_when: z.array(z.strictObject({ cel: z.string(), say: z.string() })).default([]),
+    /** Findings with a condition: an expression, a command that succeeds on a simulated node, or both. */
+    hints_when: z
+      .array(
+        z
+          .strictObject({ cel: z.string().optional(), onNode: nodeCommand.optional(), say: z.string() })
+          .refine(({ cel, onNode }) => cel ?? onNode, 'needs cel or onNode'),
+      )
+      .default([]),
     ...(Object.fromEntries(Object.entries(checkSpecs).map(([key, schema]) => [key, schema.optional()])) as {
       [K in CheckKind]: z.ZodOptional<(typeof checkSpecs)[K]>;
     }),

@@ -1,3 +1,4 @@
+import type { ObjectRef } from '../explain/object-ref.ts';
 import type { TrafficTarget } from '../explain/traffic.ts';
 
 /** What the window shows of chapters and progress. The chapter file's schema is in `chapter.ts`. */
@@ -141,9 +142,17 @@ export interface ChapterSummary {
 export type StepState = 'open' | 'done' | 'skipped';
 export type CheckState = 'unknown' | 'checking' | 'failing' | 'passing';
 
-export interface CheckView {
+/** How a failed check is told in chapters, tasks and reps. The texts are HTML. */
+export interface Feedback {
+  /** What is. It rests on what was read. */
+  readonly finding?: string | undefined;
+  /** What is required, or where to look. It is the same for every failure, so it is shown with a label. */
+  readonly tip?: string | undefined;
+}
+
+export interface CheckView extends Feedback {
   readonly id: string;
-  /** HTML, like `message` and `hint`. */
+  /** HTML. */
   readonly name: string;
   readonly role: 'goal' | 'answer' | 'constraint';
   /** It was broken earlier in the step, and only a reset of the step clears that. */
@@ -155,17 +164,15 @@ export interface CheckView {
   readonly lasting?: { readonly since: number; readonly dueAt: number };
   /** What a slow check is doing, as plain text. The other fields are then about its last run. */
   readonly progress?: string;
-  /** Why it does not pass yet. */
-  readonly message?: string;
-  /** HTML, only in a chapter: what it saw, as far as that gives nothing away. */
+  /** The finding is about something that the learner did, so it is shown without a request. */
+  readonly isFindingNew?: boolean;
+  /** HTML: what the check itself read, as far as that gives nothing away. It never says what to do. */
   readonly seen?: string;
+  /** Only in a chapter: the objects of the finding. Why is offered on the first that is unhealthy. */
+  readonly objects?: readonly ObjectRef[];
   /** Only in a task or a rep, like `observed`. */
   readonly expected?: string;
   readonly observed?: string;
-  /** A remark that fits what was found. */
-  readonly hint?: string;
-  /** The hint is about something that the learner did, so it is shown without a request. */
-  readonly isHintNew?: boolean;
 }
 
 export interface SolutionPart {

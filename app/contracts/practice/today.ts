@@ -1,5 +1,5 @@
 // What the window shows of skills and of rounds of reps.
-import type { QuestionView, SolutionPart } from '../lab/view.ts';
+import type { Feedback, QuestionView, SolutionPart } from '../lab/view.ts';
 import type { ExamId } from './exams.ts';
 import type { RepSort, Skill } from './skills.ts';
 import type { TaskSolution } from './view.ts';
@@ -71,8 +71,8 @@ export interface RepOutcome {
   readonly result: 'pass' | 'helped' | 'miss';
   readonly reason?: 'gave-up' | 'wrong' | undefined;
   readonly seconds: number;
-  /** HTML: what was wrong with the learner's work when they gave up. */
-  readonly mistakes: readonly string[];
+  /** What was wrong with the learner's work when they gave up. */
+  readonly mistakes: readonly Feedback[];
   readonly skill: SkillView;
   readonly solution: TaskSolution;
   /** Of a question that was missed. */
@@ -105,8 +105,8 @@ export interface RepView {
   /** HTML. A prediction has it in place of commands. */
   readonly hint: string | undefined;
   readonly canAskForHelp: boolean;
-  /** HTML: what keeps the learner's work from ticking, also in a second try. */
-  readonly remarks: readonly string[];
+  /** What keeps the learner's work from ticking, also in a second try. */
+  readonly remarks: readonly Feedback[];
   readonly outcome: RepOutcome | undefined;
   readonly replay: SolutionReplay | undefined;
   /** After a miss: the learner has reached the goal after all. It changes no result. */

@@ -12,6 +12,7 @@ import { fill } from '../../grading/fill.ts';
 import { heldBackBy, holdsClues } from '../../shared/map/held-back/open-questions.ts';
 import { drillViews, withCalls, withoutDiagnosis } from '../drills.ts';
 import { drawCalls } from '../incident-draw.ts';
+import { offByPlan } from '../planned-off.ts';
 import { progressForNextPlay, startOfNextPlay } from '../play-again.ts';
 import { installExpectedFalco } from '../../grading/earlier-falco.ts';
 import { act, type ActionContext } from '../../grading/faults/actions.ts';
@@ -398,7 +399,9 @@ export class ChapterRun implements Disposable {
     const saved = this.#progressOf(step.id);
     const progress = this.#incidents.includes(step) ? { ...saved, hints: hintsOpened(saved) } : saved;
     const shown = this.#isOfEarlierPlay(step) ? { ...step, visitors: undefined } : this.#asBegun(step);
-    const view = stepView(shown, progress, isActive(step, this.#stateOf), this.grader);
+    const card = this.#blocks.find((block) => block.type === 'task' && block.step === step.id);
+    const task = card?.type === 'task' ? card.html : '';
+    const view = stepView(shown, progress, isActive(step, this.#stateOf), this.grader, task);
     return {
       ...view,
       ...(this.#waiting.has(step.id) ? { waitsForReader: true } : {}),
@@ -565,7 +568,8 @@ export class ChapterRun implements Disposable {
     const { signal } = this.#abort;
     // Steps that open during this round wait for the next: their faults have not taken effect yet.
     for (const step of this.#begunSteps) {
-      const isWorkDone = await this.grader.gradeWork(step, { ...this.context(), keptLists });
+      const isOffByPlan = offByPlan(this.chapter, step, this.#scene.note.injected, this.#options.cluster);
+      const isWorkDone = await this.grader.gradeWork(step, { ...this.context(), keptLists, isOffByPlan });
       const isAnswered = await this.#isAnswered(step, keptLists);
       signal.throwIfAborted();
       const hadNothingToDo = this.#mayBeNeedless.delete(step.id);

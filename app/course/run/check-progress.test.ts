@@ -61,5 +61,5 @@ test('a slow check says what it is doing until it has a verdict', async () => {
     'Rehearsing on a copy: minute 1…',
     undefined,
   ]);
-  expect(announced.at(-1)?.message).toContain('preStop');
+  expect(announced.at(-1)?.finding).toContain('preStop');
 });

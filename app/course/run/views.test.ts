@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyStep } from '../progress/progress.ts';
-import { checkView, questionView, quizView } from './views.ts';
+import { checkView } from './check-view.ts';
+import { questionView, quizView } from './views.ts';
 
 const QUESTION = { question: 'How many images?', answer: 'One', distractors: ['Four'], hints: [] };
 
@@ -23,12 +24,13 @@ test('a wrong answer to a matching question says which matches are wrong', () =>
 });
 
 test.each([
-  [true, 'Nothing is wrong so far. It has to stay that way for 30 seconds.'],
-  [false, 'It crashes.'],
-])('a check that must last tells waiting from failing: %s', (isUnderway, message) => {
+  [true, 'Nothing is wrong so far. It has to stay that way for 30 seconds.', undefined],
+  [false, undefined, 'It crashes.'],
+])('a check that must last tells waiting from failing: %s', (isUnderway, finding, tip) => {
   const check = { id: 'steady', over: { duration: '30s', cel: 'true' }, failure_message: 'It crashes.' };
   const grade = { passed: false, expected: '', observed: '', isUnderway };
-  expect(checkView(check as never, 'goal', grade).message).toBe(message);
+  const view = checkView(check as never, 'goal', grade);
+  expect([view.finding, view.tip]).toEqual([finding, tip]);
 });
 
 test.each([

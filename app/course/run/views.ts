@@ -12,7 +12,6 @@ import type {
   TrackId,
 } from '../../contracts/lab/index.ts';
 import { feedbackFor } from '../../grading/checks/answer.ts';
-import { milliseconds } from '../../grading/checks/duration.ts';
 import { fill } from '../../grading/fill.ts';
 import { incidentStepIds, stepIds } from '../drills.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
@@ -21,8 +20,8 @@ import type { ChapterProgress, StepProgress } from '../progress/progress.ts';
 import { isStillNew } from '../progress/finished-chapter.ts';
 import { withAddedSteps } from '../progress/revised-chapter.ts';
 import type { Grade, Grader } from '../../grading/grader.ts';
+import { chapterCheckView, checkView, hidesDetails, withoutRepeats } from './check-view.ts';
 import { openQuestion, questionsOf } from './questions.ts';
-import { hidesDetails, seenBy } from './seen.ts';
 import { solutionOf, waysOf } from './solution.ts';
 import { placeOfStep } from '../../shared/inside-node/place.ts';
 import { heldBackBy } from '../../shared/map/held-back/open-questions.ts';
@@ -77,7 +76,8 @@ export function fillBlocks(blocks: readonly Block[], vars: Readonly<Record<strin
 
 const PASSED: Grade = { passed: true, expected: '', observed: '' };
 
-export function stepView(step: Step, progress: StepProgress, isActive: boolean, grader: Grader): StepView {
+/** @param task what the step asks, as HTML */
+export function stepView(step: Step, progress: StepProgress, isActive: boolean, grader: Grader, task = ''): StepView {
   const asked = openQuestion(step, progress);
   const answered = questionsOf(step)
     .slice(0, -1)
@@ -88,10 +88,12 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
   const isUnsolved = progress.state === 'open' && !progress.isRight && !progress.solutionShown;
   const viewOf = (check: Check, role: CheckView['role']): CheckView => {
     const isSettled = progress.state === 'done' || answered.includes(check) || (check.answer && progress.isRight);
-    if (isSettled || !isActive) return checkView(check, role, isSettled ? PASSED : undefined);
+    const grade = grader.gradeOf(check);
+    if (isSettled) return checkView(check, role, grade?.passed ? grade : PASSED);
+    if (!isActive) return checkView(check, role, undefined);
     const doing = grader.progressOf(check);
     return {
-      ...chapterCheckView(check, role, grader.gradeOf(check), hidesDetails(step)),
+      ...chapterCheckView(check, role, grade, { isHidden: hidesDetails(step), task }),
       ...(doing ? { progress: doing } : {}),
       ...(check.given ? { isGiven: true } : {}),
     };
@@ -103,10 +105,10 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
     expectsFailure: step.solve.some((line) => typeof line === 'string' && line.startsWith('! ')),
     hintsTotal: step.hints.length,
     hints: step.hints.slice(0, progress.hints).map(inlineHtml),
-    checks: [
+    checks: withoutRepeats([
       ...step.checks.map((check) => viewOf(check, check.answer ? 'answer' : 'goal')),
       ...step.constraints.map((check) => viewOf(check, 'constraint')),
-    ],
+    ]),
     ...(isStillNew(progress) ? { isNew: true } : {}),
     ...(step.title ? { title: step.title } : {}),
     ...(step.view ? { view: step.view } : {}),
@@ -140,75 +142,6 @@ function comparedNodesOf({ inside, afterwards, subject = [] }: Step): Pick<StepV
     .flatMap(({ node, part }) => (part === 'setup' ? node : []));
   const named = subject.flatMap((entry) => /^Node\/(.+)/.exec(entry)?.[1] ?? []);
   return opened.length > 0 ? { comparedNodes: [...new Set([...opened, ...named])] } : {};
-}
-
-const OUTAGES = {
-  etcd: '**etcd is not running, so the API server cannot answer.** That may be why this fails.',
-  'kube-apiserver': '**The API server is not running.** That may be why this fails.',
-  unexplained: '**The API server does not answer.** That may be why this fails.',
-};
-
-type ToldGrade = Omit<Grade, 'outage'> & { readonly outage?: keyof typeof OUTAGES | undefined };
-
-const NO_WITNESS = 'What this is tested with is missing or not running. If you removed it, bring it back or reset.';
-
-export function checkView(check: Check, role: CheckView['role'], grade: ToldGrade | undefined): CheckView {
-  const base = { id: check.id, name: inlineHtml(nameOf(check)), role };
-  if (!grade) return { ...base, state: 'unknown' };
-  if (grade.lacksWitness) return { ...base, ...failure({ ...check, failure_message: NO_WITNESS }, grade, role) };
-  return grade.passed ? { ...base, state: 'passing' } : { ...base, ...failure(check, grade, role) };
-}
-
-/** A task shows what a check expected once it has been graded. In a chapter, that would be the solution. */
-export function chapterCheckView(
-  check: Check,
-  role: CheckView['role'],
-  grade: Grade | undefined,
-  isHidden: boolean,
-): CheckView {
-  // Any client can tell that the API server does not answer, but not why.
-  const told = isHidden && grade?.outage ? { ...grade, outage: 'unexplained' as const } : grade;
-  const { expected: _expected, observed: _observed, ...view } = checkView(check, role, told);
-  if (!grade || view.state !== 'failing' || role === 'answer') return view;
-  const isOwnMessage = (check.rehearsal ?? check.hang) && !check.failure_message && !check.seen && grade.observed;
-  // Only the learner can have broken a rule, so its details are no secret.
-  const telling = { isHidden: isHidden && role === 'goal', hasMessage: view.message !== undefined };
-  if (isOwnMessage && grade.unapplied) return view;
-  const seen = isOwnMessage ? inlineHtml(grade.observed) : seenBy(check, grade, telling);
-  return seen ? { ...view, seen } : view;
-}
-
-function nameOf({ name, id, answer }: Check): string {
-  return name ?? (answer ? 'Answer the question' : id.charAt(0).toUpperCase() + id.slice(1).replaceAll('-', ' '));
-}
-
-function failure(
-  check: Check,
-  { advice, unapplied, ...grade }: ToldGrade,
-  role: CheckView['role'],
-): Omit<CheckView, 'id' | 'name' | 'role'> {
-  const { expected, observed, hint, isHintNew, needsReset, error, isUnderway, lasting, outage, hasNothingToJudge } =
-    grade;
-  const renderFailure = check.chart && observed ? 'Helm cannot render the chart.' : undefined;
-  // The author's message is for a state that is wrong, not for one that only has to last.
-  const reason =
-    isUnderway && check.over && !check.requires
-      ? `Nothing is wrong so far. It has to stay that way for ${milliseconds(check.over.duration) / 1_000} seconds.`
-      : (renderFailure ?? check.failure_message ?? ((check.rehearsal ?? check.hang) && observed));
-  // The author's words assume a cluster that answers, and files that were applied.
-  const afterOutage = (...texts: (string | undefined)[]): string =>
-    [outage && OUTAGES[outage], unapplied, ...texts].filter(Boolean).join(' ');
-  const message = afterOutage(hasNothingToJudge && role === 'goal' ? undefined : reason, advice);
-  return {
-    // A rule that could not be evaluated is not known to be broken.
-    state: role === 'constraint' && error ? 'unknown' : 'failing',
-    ...(expected ? { expected } : {}),
-    ...(observed ? { observed } : {}),
-    ...(lasting && !check.requires ? { lasting } : {}),
-    ...(needsReset ? { needsReset } : {}),
-    ...(message ? { message: inlineHtml(message) } : {}),
-    ...(hint ? { hint: inlineHtml(afterOutage(hint)), isHintNew } : {}),
-  };
 }
 
 /** The question before any answer. */

@@ -1,4 +1,5 @@
 import type { Cluster } from '../../cluster/cluster.ts';
+import { bindingsSighting } from '../sightings/bindings-sighting.ts';
 import type { CheckType } from './check.ts';
 import { missingSubject, serviceAccountOf } from './subject.ts';
 
@@ -39,7 +40,7 @@ export const access: CheckType<'access'> = {
       kind: 'SubjectAccessReview',
       spec: { user, groups: [...groupsOf(user), ...groups], resourceAttributes },
     };
-    const { status } = await cluster.client.create<{ status?: { allowed?: boolean } }>(
+    const { status } = await cluster.client.create<{ status?: { allowed?: boolean; reason?: string } }>(
       { group: 'authorization.k8s.io', version: 'v1', resource: 'subjectaccessreviews' },
       review,
       signal,
@@ -48,7 +49,10 @@ export const access: CheckType<'access'> = {
     const what = `${verb} ${resource}${subresource ? `/${subresource}` : ''}${name ? ` ${name}` : ''}${namespace ? ` in ${namespace}` : ''}`;
     const say = (yes: boolean): string => `${user} ${yes ? 'may' : 'may not'} ${what}`;
     // The verb and the resource are what the learner has to work out.
-    const seen = { symptom: `The API server ${may ? 'allows' : 'denies'} this request.` };
+    const symptom = `The API server ${may ? 'allows' : 'denies'} this request.`;
+    const found =
+      may === allowed ? undefined : await bindingsSighting({ user, groups, may, reason: status?.reason }, context);
+    const seen = { symptom, ...(found && { detail: `${symptom} ${found}` }) };
     return { passed: may === allowed, seen, expected: say(allowed), observed: say(may) };
   },
 };

@@ -6,7 +6,7 @@ import { renderedTwice } from '../manifests/rendered-twice.ts';
 import { runOnCopies } from '../run-on-copies.ts';
 import { withFullStop } from '../sightings/sighting.ts';
 import type { CheckContext, CheckType } from './check.ts';
-import { evaluateOver } from './expression.ts';
+import { judgeDocuments } from './condition.ts';
 
 type Spec = CheckSpecs['chart'];
 type Files = readonly (readonly [string, string])[];
@@ -55,8 +55,9 @@ export const chart: CheckType<'chart'> = {
     const rendered = await renderIfChanged(spec, context);
     if ('fault' in rendered) {
       // The learner wrote the chart, so Helm's message gives nothing away.
-      const seen = { symptom: withFullStop(`Found: ${rendered.fault}`) };
-      return { passed: false, expected: `Helm renders ${spec.path}`, observed: rendered.fault, seen };
+      const seen = { symptom: withFullStop(`Helm cannot render the chart: ${rendered.fault}`) };
+      const expected = `Helm renders ${spec.path}`;
+      return { passed: false, expected, observed: rendered.fault, seen, hasNothingToJudge: true };
     }
     if ('copies' in rendered) {
       const { copies } = rendered;
@@ -70,7 +71,9 @@ export const chart: CheckType<'chart'> = {
       };
     }
     const { renders } = rendered;
-    const passed = (await evaluateOver(spec.cel, context, { renders, documents: renders[0] })) === true;
-    return { passed, expected: '', observed: '' };
+    return judgeDocuments(spec.cel, context, 'In what Helm renders from test values', {
+      renders,
+      documents: renders[0],
+    });
   },
 };

@@ -29,6 +29,8 @@ export interface CheckContext {
   readonly requests?: readonly SentRequest[] | undefined;
   /** What an entry of `keeps` stands for. Nothing, unless the learner did that step. */
   readonly gainOf?: (reference: string) => Gain | undefined;
+  /** Whether the chapter has a component or node off, or may have. Any other that is off was left so by the learner. */
+  readonly isOffByPlan?: ((part: string) => boolean) | undefined;
   /** A constraint holds from the start, also for something that the learner has yet to create. */
   readonly isConstraint?: boolean;
   /** Trace events after this one belong to the attempt. */
@@ -63,9 +65,9 @@ export interface CheckResult {
   readonly expected: string;
   /** What was found. */
   readonly observed: string;
-  /** What a chapter tells the learner when it fails. Default: `observed`, as a detail. */
+  /** What it read, for the learner, when it fails. Default: `observed`, as a detail. */
   readonly seen?: Sighting;
-  /** Markdown. The author's message for a check that this one repeats. It follows this one's own. */
+  /** Markdown. After a failure, the tip of a check that this one repeats. After a pass, a remark on what it read. */
   readonly advice?: string | undefined;
   /** Its file is missing or empty, so advice about the content would be a guess. */
   readonly hasNothingToJudge?: boolean;

@@ -22,8 +22,17 @@ export async function judgeCondition(
   } catch (thrown) {
     error = (thrown as Error).message;
   }
-  const found = context.wantsFindings
-    ? celFinding(expression, variables, file?.name)
-    : { expected: '', observed: '', seen: celSighting(expression, variables) };
-  return { passed: false, ...found, ...(error && { error }) };
+  const found = context.wantsFindings ? celFinding(expression, variables, file?.name) : { expected: '', observed: '' };
+  return { passed: false, ...found, seen: celSighting(expression, variables), ...(error && { error }) };
+}
+
+/** For manifests that are not the cluster's objects. @param where begins the sentence about one of their fields */
+export async function judgeDocuments(
+  expression: string,
+  context: CheckContext,
+  where: string,
+  variables: FileVariables['variables'],
+): Promise<CheckResult> {
+  const { seen, ...result } = await judgeCondition(expression, context, { name: 'the manifests', variables });
+  return { ...result, ...(seen?.isSetting && { seen: { detail: `${where}, ${seen.detail}` } }) };
 }

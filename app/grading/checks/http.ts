@@ -1,5 +1,7 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import { failureSighting, NO_ADDRESS, responseSighting } from '../sightings/http-sightings.ts';
+import { targetSighting } from '../sightings/request-targets.ts';
+import type { Sighting } from '../sightings/sighting.ts';
 import type { CheckResult, CheckType } from './check.ts';
 import { fillExpressions } from './expression.ts';
 
@@ -16,6 +18,12 @@ export const http: CheckType<'http'> = {
   },
 };
 
+/** Adds what the request was sent to. One that is meant to fail has no target to blame. */
+async function withTarget(seen: Sighting, ...request: Parameters<typeof targetSighting>): Promise<Sighting> {
+  const { objects = [], detail } = request[1].fails ? {} : await targetSighting(...request).catch((): Sighting => ({}));
+  return { ...seen, objects, ...(detail && { detail: `${seen.detail} ${detail}` }) };
+}
+
 const once: CheckType<'http'> = {
   kind: 'http',
   async run(spec, context) {
@@ -26,7 +34,7 @@ const once: CheckType<'http'> = {
       return {
         passed: false,
         expected: 'an HTTP response',
-        observed: 'there is no such address yet',
+        observed: 'there is no such address',
         seen: NO_ADDRESS,
       };
     const target = host ? `${url} (host ${host})` : url;
@@ -70,13 +78,15 @@ const once: CheckType<'http'> = {
         passed: matches,
         expected,
         observed: `${answer.code}: ${answer.body.slice(0, 80)}`,
-        seen: responseSighting(url, spec, answer),
+        ...(!matches && {
+          seen: await withTarget(responseSighting(url, spec, answer), url, spec, answer.code, context),
+        }),
       };
     } catch (error) {
       const observed = error instanceof Error ? error.message : String(error);
       const wasSent = !(error instanceof OrreryError && NOT_SENT.includes(error.code));
       const seen = {
-        ...failureSighting(url, spec, observed),
+        ...(await withTarget(failureSighting(url, spec, observed), url, spec, observed, context)),
         ...(!wasSent && { symptom: 'No test request could be sent.' }),
       };
       if (fails && !wasSent)

@@ -75,7 +75,7 @@ export const checkTypes: { readonly [K in CheckKind]: CheckType<K> } = {
 
 function sightingOfError(code: string | undefined): Sighting {
   if (code === 'ECONNREFUSED') return { symptom: 'The API server does not answer, so this cannot be checked.' };
-  if (code === 'unknown-kind') return { fallback: 'The cluster does not know this kind of object yet.' };
+  if (code === 'unknown-kind') return { fallback: 'The cluster does not know this kind of object.' };
   return { fallback: 'Orrery could not read what it needs to check this.' };
 }
 

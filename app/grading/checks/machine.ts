@@ -39,7 +39,7 @@ export const machine: CheckType<'machine'> = {
       seen: {
         detail: wrong.map(({ node, state }) => `${code(node)} is ${state}.`).join(' '),
         about: name,
-        fallback: 'At least one machine is not in that state yet.',
+        fallback: 'At least one machine is not in that state.',
       },
     });
   },

@@ -39,8 +39,8 @@ export const onNode: CheckType<'onNode'> = {
   kind: 'onNode',
   async run(command, context) {
     const { code } = await runOnNode(command, context);
-    if (code === 0 || !context.wantsFindings) return { passed: code === 0, expected: '', observed: '' };
-    const misplaced = misplacedResult(command.run, command.node, context);
+    if (code === 0) return { passed: true, expected: '', observed: '' };
+    const misplaced = context.wantsFindings && misplacedResult(command.run, command.node, context);
     if (misplaced) return misplaced;
     const print = async (run: string): Promise<string> => (await runOnNode({ ...command, run }, context)).output;
     return { passed: false, ...(await commandFinding(command, { place: `on ${command.node}`, code }, print)) };

@@ -1,6 +1,6 @@
 import { FluxError } from '../../cluster/git.ts';
 import type { CheckType } from './check.ts';
-import { evaluateOver } from './expression.ts';
+import { judgeDocuments } from './condition.ts';
 
 /** The cluster cannot show what Git says, because Flux does not apply a manifest that would change nothing. */
 export const pushed: CheckType<'pushed'> = {
@@ -18,7 +18,7 @@ export const pushed: CheckType<'pushed'> = {
     }
     const documents = memory.get(commit);
     if (documents instanceof FluxError) return failed(documents.message);
-    return { passed: (await evaluateOver(cel, context, { documents, commit })) === true, expected: '', observed: '' };
+    return judgeDocuments(cel, context, 'In the latest commit on `main`', { documents, commit });
   },
 };
 

@@ -48,9 +48,7 @@ async function resultOf(
   if (when !== undefined && (await evaluateOver(when, context)) !== true)
     return { observed: 'This is rehearsed once you have made your change.' };
   if (byLearner)
-    return (
-      (await context.rehearsals?.latestResult(scenario, target)) ?? { observed: 'You have not rehearsed this yet.' }
-    );
+    return (await context.rehearsals?.latestResult(scenario, target)) ?? { observed: 'You have not rehearsed this.' };
   // A cluster without the gateway add-on serves no HTTPRoute.
   const lists = await Promise.all(INPUT_KINDS.map((kind) => listObjects({ kind }, context).catch(() => [])));
   const objects = lists.flat().filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));

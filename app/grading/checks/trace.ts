@@ -25,7 +25,7 @@ export const trace: CheckType<'trace'> = {
       passed: matched === patterns.length,
       expected,
       observed: matched === 0 ? 'none of these messages' : `the first ${matched} of ${patterns.length}`,
-      seen: { fallback: 'Orrery has not seen this happen yet.' },
+      seen: { fallback: 'Orrery has not seen this happen.' },
     };
   },
 };

@@ -10,7 +10,7 @@ interface Names {
 }
 
 /** What the actions and checks anywhere in a part of a chapter switch off, or expect to be off. */
-function namedAsOff(value: unknown, names: Names = { components: [], machines: [] }): Names {
+export function namedAsOff(value: unknown, names: Names = { components: [], machines: [] }): Names {
   if (typeof value !== 'object' || value === null) return names;
   const { component, machine, ...action } = value as Action & Partial<Pick<CheckSpecs, 'component' | 'machine'>>;
   if (action['component.stop']) names.components.push(action['component.stop']);
@@ -31,7 +31,7 @@ async function powerOn(cluster: Cluster, kept: readonly string[]): Promise<strin
   return names;
 }
 
-function isSwitchedOff(part: PartView, cluster: Cluster): boolean {
+export function isSwitchedOff(part: PartView, cluster: Cluster): boolean {
   if (part.running || part.isNodeOff || part.isCrashing || part.lacksCri || part.absence) return false;
   return !cluster.capability('diagnostics')?.endedWithContainer(part.id);
 }

@@ -113,12 +113,16 @@ function placeOfVariable(name: string, file: string): Place | undefined {
   return { owner: kindOfPlural(name)?.replace(/y$/, 'ie').replace(/s$/, 'se').concat('s') ?? name };
 }
 
+export function scopeOf(variables: Readonly<Record<string, unknown>>, file = ''): Scope {
+  const items = Object.entries(variables).map(([name, value]) => [name, { value, place: placeOfVariable(name, file) }]);
+  return Object.fromEntries(items) as Scope;
+}
+
 /**
  * What an expression that is not true of these variables expected, and what it found.
  * @param file what `text`, `lines`, `words` and `documents` are of
  */
 export function celFinding(expression: string, variables: Readonly<Record<string, unknown>>, file = ''): Finding {
-  const scope = Object.entries(variables).map(([name, value]) => [name, { value, place: placeOfVariable(name, file) }]);
-  const { expected, observed } = findingOf(parseExpression(expression).ast, Object.fromEntries(scope) as Scope, true);
+  const { expected, observed } = findingOf(parseExpression(expression).ast, scopeOf(variables, file), true);
   return { expected, observed: shortened(observed) };
 }

@@ -11,6 +11,15 @@ export interface Place {
   readonly entry?: string;
   /** The owner is not a certain one: any that meets the condition would do. */
   readonly isAny?: boolean;
+  /** Set if the value stands in an object as it is, and was not computed. */
+  readonly field?: Field;
+}
+
+export interface Field {
+  readonly kind: string;
+  readonly object: object;
+  /** Keys, and `[NAME]` or `[INDEX]` for an entry of a list. */
+  readonly steps: readonly string[];
 }
 
 export interface Item {
@@ -96,8 +105,9 @@ function firstPlace(node: ASTNode, scope: Scope): Place | undefined {
     .find((place) => place !== undefined);
 }
 
-export const within = ({ owner, path, isAny }: Place, step: string): Place => ({
+export const within = ({ owner, path, isAny, field }: Place, step: string): Place => ({
   ...(owner && { owner }),
+  ...(field && { field: { ...field, steps: [...field.steps, step] } }),
   ...(isAny && { isAny }),
   path: path && !step.startsWith('[') ? `${path}.${step}` : `${path ?? ''}${step}`,
 });
@@ -152,7 +162,9 @@ function placeOfItem(value: unknown, index: number, list: Place, kind: string | 
   const ownKind = (value['kind'] as string | undefined) ?? kind;
   const label = `${ownKind} ${namespace ? `${namespace}/` : ''}${name}`;
   if (typeof value['verb'] === 'string') return { owner: `a request to ${value['verb']} ${label}` };
-  return ownKind && 'metadata' in value ? { owner: label } : within(list, `[${name ?? index}]`);
+  return ownKind && 'metadata' in value
+    ? { owner: label, field: { kind: ownKind, object: value, steps: [] } }
+    : within(list, `[${name ?? index}]`);
 }
 
 export interface Loop {

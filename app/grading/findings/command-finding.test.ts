@@ -10,11 +10,11 @@ it.each([
   ['\r\n', 'nothing'],
 ])('reports what the second command printed, without the prompt: %j', async (printed, observed) => {
   const finding = await commandFinding(check, failure, terminalWith(printed));
-  expect(finding).toEqual({ expected: 'the mode is on (on worker-1)', observed });
+  expect(finding).toMatchObject({ expected: 'the mode is on (on worker-1)', observed });
 });
 
 it('reports the exit code if there is no second command', async () => {
-  expect(await commandFinding({ run: check.run }, failure, terminalWith('unasked'))).toEqual({
+  expect(await commandFinding({ run: check.run }, failure, terminalWith('unasked'))).toMatchObject({
     expected: 'this command succeeds: grep -q on mode (on worker-1)',
     observed: 'the test failed with exit code 2',
   });

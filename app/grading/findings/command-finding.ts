@@ -1,3 +1,4 @@
+import { code as quoted, type Sighting } from '../sightings/sighting.ts';
 import type { Finding } from './values.ts';
 import { shortened } from './values.ts';
 
@@ -17,12 +18,13 @@ export async function commandFinding(
   { run, expected, found }: CommandCheck,
   { place, code }: { readonly place: string; readonly code: number },
   print: (script: string) => Promise<string | undefined>,
-): Promise<Finding> {
+): Promise<Finding & { readonly seen: Sighting }> {
   const script = `m=found; echo "=$m="; (${found}) 2>&1 | head -n 12 | cut -c1-100; echo "=$m="`;
   const output = found === undefined ? undefined : (await print(script))?.split(MARKER).at(-2);
   const lines = output?.split('\n').flatMap((line) => line.trim() || []);
   return {
     expected: `${expected ?? `this command succeeds: ${shortened(run)}`} (${place})`,
     observed: lines ? lines.join('; ') || 'nothing' : `the test failed with exit code ${code}`,
+    seen: lines?.length ? { detail: `Found ${place}: ${lines.map(quoted).join(', ')}.` } : {},
   };
 }

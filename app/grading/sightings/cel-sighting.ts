@@ -1,10 +1,13 @@
-// What a false CEL expression saw. Only the usual shapes are read, so `hasSighting` can tell without a cluster
-// whether an expression will always have something to say.
+// What a false CEL expression saw. It is followed down to the objects and fields that make it false.
 import type { ASTNode } from '@marcbachmann/cel-js';
 import { parseExpression } from '../checks/expression.ts';
-import { operandsOf } from '../findings/cel-finding.ts';
-import { callOf, itemsOf, kindOfList, loopOf, placeOf, unconverted, valueOf } from '../findings/cel-scope.ts';
-import type { Item, Loop, Scope } from '../findings/cel-scope.ts';
+import { operandsOf, scopeOf } from '../findings/cel-finding.ts';
+import { callOf, itemsOf, kindOfList, loopOf, partsOf, placeOf, unconverted, valueOf } from '../findings/cel-scope.ts';
+import type { Field, Item, Loop, Scope } from '../findings/cel-scope.ts';
+import { isMap } from '../findings/values.ts';
+import { candidateOf, closestOf, identityIn } from './cel-candidates.ts';
+import { isAddedEntry } from './defaults.ts';
+import { fieldSighting, UNTOLD_KINDS } from './field-sighting.ts';
 import {
   countSighting,
   mismatchSighting,
@@ -13,121 +16,149 @@ import {
   rolloutSighting,
   unwantedSighting,
   type Found,
-  type Sought,
 } from './object-sightings.ts';
-import { code, type Sighting } from './sighting.ts';
+import { code, mostTelling, type Sighting } from './sighting.ts';
 
-/** Explains one condition that is not true. */
-type Reader = (scope: Scope) => Sighting;
-
-interface Identity extends Omit<Sought, 'kind'> {
-  readonly deployment?: string;
-  readonly isLabelled?: boolean;
+interface Read {
+  readonly field: Field;
+  readonly value: unknown;
 }
 
 const COMPARISONS = new Set(['==', '<', '<=', '>', '>=', 'in']);
-/** Marks the object in question, so that its fields can be told from those of other objects. */
-const SUBJECT = 'the subject';
+const SELECTIONS = new Set(['id', '.', '.?', '[]', '[?]']);
 
-/** What a condition says about which object is meant. Undefined if it is about settings or state. */
-function identityIn(node: ASTNode, scope: Scope): Identity | undefined {
-  const [name, , ...operands] = callOf(node);
-  const [first = '', second = ''] = operands.map((operand) => String(valueOf(operand, scope)));
-  if (name === 'named') return { namespace: first, name: second };
-  if (name === 'podOf') return { deployment: second };
-  if (name === 'labelled') return { isLabelled: true };
-  if (node.op !== '==' || node.args[0].op !== '.') return undefined;
-  const [[parent, field], value] = [node.args[0].args, valueOf(node.args[1], scope)];
-  const isOwn = parent.op === '.' && parent.args[1] === 'metadata' && ['name', 'namespace'].includes(field);
-  return isOwn && typeof value === 'string' ? { [field]: value } : undefined;
+const readOf = ({ value, place }: Item): Read[] => (place?.field?.steps.length ? [{ field: place.field, value }] : []);
+
+/** The fields that a part of the expression reads, from left to right. */
+function readsOf(wrapped: ASTNode, scope: Scope): Read[] {
+  const node = unconverted(wrapped);
+  const place = SELECTIONS.has(node.op) ? placeOf(node, scope) : undefined;
+  if (place?.field) return readOf({ value: valueOf(node, scope), place });
+  const loop = loopOf(node, scope);
+  if (loop) return loop.name === 'map' ? itemsOf(node, scope).flatMap(readOf) : [];
+  return partsOf(node).flatMap((part) => readsOf(part, scope));
 }
 
-/** The field of the subject that makes a condition false. */
-function decidingField(node: ASTNode, scope: Scope): [path?: string, value?: unknown] {
-  const failing = operandsOf(node, '&&').find((part) => valueOf(part, scope) !== true);
-  if (!failing) return [];
-  const loop = loopOf(failing, scope);
-  if (loop) {
-    const [item, another] = itemsOf(loop.list, scope).filter((one) => valueOf(loop.body, loop.bind(one)) !== true);
-    return item && !another ? decidingField(loop.body, loop.bind(item)) : [];
-  }
-  if (!COMPARISONS.has(failing.op)) return [];
-  const [left] = failing.args as [ASTNode, ASTNode];
-  const { owner, path } = placeOf(left, scope) ?? {};
-  return owner === SUBJECT && path ? [path, valueOf(unconverted(left), scope)] : [];
+/** About the first field, with what each entry of its list has there. */
+function readsSighting([first, ...others]: readonly Read[]): Sighting {
+  if (!first) return {};
+  const shapeOf = ({ field }: Read): string => field.steps.map((step) => step.replace(/^\[.*/, '[]')).join();
+  const alike = others.filter((one) => one.field.object === first.field.object && shapeOf(one) === shapeOf(first));
+  const isOfSeveral = alike.some(({ field }) => field.steps.join() !== first.field.steps.join());
+  // Then no single entry is named.
+  const steps = first.field.steps.map((step) => (isOfSeveral ? step.replace(/^\[.*/, '[0]') : step));
+  return fieldSighting({ ...first.field, steps }, ...[first, ...alike].map(({ value }) => value));
 }
 
+/** No object of a kind passes the loop's body. */
 function noneSighting(kind: string, loop: Loop, scope: Scope): Sighting {
-  const conditions = operandsOf(loop.body, '&&');
-  const identities = conditions.map((condition) => identityIn(condition, scope));
-  const identifying = [...identities, undefined].indexOf(undefined);
-  const identity = Object.assign({}, ...identities.slice(0, identifying)) as Identity;
-  const candidates = itemsOf(loop.list, scope)
-    .map(({ value }): Item => ({ value, place: { owner: SUBJECT } }))
-    .map((item) => ({ item, reached: conditions.findIndex((one) => valueOf(one, loop.bind(item)) !== true) }))
-    .filter(({ reached }) => reached >= identifying);
-  const [closest] = candidates.toSorted((a, b) => b.reached - a.reached);
+  const { identity, item } = candidateOf(kind, loop, scope);
   const { name, deployment, isLabelled } = identity;
-  if (!closest && deployment)
-    return {
-      ...missingSighting({ kind }),
-      detail: `No Pod belongs to Deployment ${code(deployment)}.`,
-      about: deployment,
-    };
-  // Among all the objects of a namespace, the closest one would be a guess.
-  if (!closest || !(name ?? deployment ?? isLabelled)) return missingSighting({ kind, ...identity });
-
-  const [condition, object] = [conditions[closest.reached]!, closest.item.value as Found];
-  const [called, operand] = callOf(condition);
-  const inner = loop.bind(closest.item);
-  const isOfSubject = operand && valueOf(operand, inner) === object;
-  if (called === 'rolledOut' && isOfSubject) return rolloutSighting(object as Parameters<typeof rolloutSighting>[0]);
-  if (called === 'ready' && isOfSubject) return readinessSighting(kind, object);
-  return mismatchSighting(kind, object, ...decidingField(condition, inner));
+  if (!item && deployment) {
+    const detail = `No Pod belongs to Deployment ${code(deployment)}.`;
+    return { ...missingSighting({ kind }), detail, about: deployment };
+  }
+  if (!item) return missingSighting({ kind, ...identity });
+  const seen = UNTOLD_KINDS.includes(kind) ? {} : sightingOf(loop.body, loop.bind(item), true);
+  const plain = mismatchSighting(kind, item.value as Found);
+  const found = { ...plain, ...seen, objects: [...(seen.objects ?? []), ...(plain.objects ?? [])] };
+  if (name ?? deployment ?? isLabelled) return found;
+  const { symptom: _symptom, ...withoutSymptom } = found;
+  return { ...withoutSymptom, ...missingSighting({ kind }) };
 }
 
-/** @param wanted what the loop's body should be for every object */
-function culpritSighting(kind: string, loop: Loop, scope: Scope, wanted: boolean): Sighting {
+/** No entry of a list inside an object passes the loop's body. */
+function noEntrySighting(loop: Loop, scope: Scope): Sighting {
+  const entries = itemsOf(loop.list, scope).filter(({ value }) => !isAddedEntry(value));
+  const { closest, reached } = closestOf(entries, loop);
+  if (reached > 0) return sightingOf(loop.body, loop.bind(closest[0]!), true);
+  const [first] = operandsOf(loop.body, '&&');
+  if (entries.length === 1) return sightingOf(first!, loop.bind(entries[0]!), true);
+  const reads = entries.flatMap((entry) => readsOf(first!, loop.bind(entry)).slice(0, 1));
+  const [list] = readsOf(loop.list, scope);
+  // The other conditions or containers in a status say nothing about the missing one.
+  if (list && (reads.length === 0 || list.field.steps[0] === 'status')) return fieldSighting(list.field, undefined);
+  return readsSighting(reads);
+}
+
+/** @param wanted what the loop's body should be for every item */
+function culpritSighting(loop: Loop, scope: Scope, wanted: boolean): Sighting {
+  const kind = kindOfList(loop.list);
   const culprit = itemsOf(loop.list, scope).find((item) => valueOf(loop.body, loop.bind(item)) !== wanted);
-  if (!culprit) return missingSighting({ kind });
+  if (!culprit) return kind ? missingSighting({ kind }) : readsSighting(readsOf(loop.list, scope));
+  if (!kind) return sightingOf(loop.body, loop.bind(culprit), wanted);
   const parts = operandsOf(loop.body, '&&').flatMap((part) => operandsOf(part, '||'));
   const mustNotExist = !wanted && parts.every((part) => identityIn(part, scope));
-  return unwantedSighting(kind, culprit.value as Found, mustNotExist);
+  const unwanted = unwantedSighting(kind, culprit.value as Found, mustNotExist);
+  if (mustNotExist || (culprit.value as Found).metadata?.deletionTimestamp) return unwanted;
+  const { detail, isSetting = false } = sightingOf(loop.body, loop.bind(culprit), wanted);
+  const { about: _about, ...open } = unwanted;
+  return detail ? { ...open, detail, isSetting } : unwanted;
 }
 
-/** `['a', 'b'].all(name, …)` repeats its conditions for each value. */
-function repeatedReader(node: ASTNode, body: ASTNode): Reader | undefined {
-  if (!isReadable(body)) return undefined;
-  return (scope) => {
-    const loop = loopOf(node, scope)!;
-    const item = itemsOf(loop.list, scope).find((one) => valueOf(body, loop.bind(one)) !== true);
-    return item ? sightingOf(body, loop.bind(item)) : {};
-  };
+function loopSighting(loop: Loop, scope: Scope, wanted: boolean): Sighting {
+  const kind = kindOfList(loop.list);
+  const [list] = kind ? [] : readsOf(loop.list, scope);
+  // Arguments or the keys of a selector are told as a whole.
+  const isPlain =
+    SELECTIONS.has(unconverted(loop.list).op) && !itemsOf(loop.list, scope).some(({ value }) => isMap(value));
+  if (list && isPlain) return fieldSighting(list.field, list.value);
+  if (loop.name === (wanted ? 'all' : 'exists')) return culpritSighting(loop, scope, wanted);
+  if (!wanted) return {};
+  return kind ? noneSighting(kind, loop, scope) : noEntrySighting(loop, scope);
 }
 
-function readerOf(condition: ASTNode): Reader | undefined {
-  if (COMPARISONS.has(condition.op)) {
-    const [name, list] = callOf((condition.args as [ASTNode, ASTNode])[0]);
-    const counted = name === 'size' && kindOfList(list!);
-    return counted ? (scope) => countSighting(counted, itemsOf(list!, scope).length) : undefined;
+/** With too few, the state of one that does not count follows the number. */
+function sizeSighting(kind: string, list: ASTNode, scope: Scope): Sighting {
+  const counted = countSighting(kind, itemsOf(list, scope).length);
+  const filter = loopOf(list, scope);
+  const { item } = filter ? candidateOf(kind, filter, scope) : {};
+  const state = item && sightingOf(filter!.body, filter!.bind(item), true);
+  if (!state?.detail || state.about) return counted;
+  const detail = [counted.detail, state.detail].filter(Boolean).join(' ');
+  return { fallback: counted.fallback!, detail, objects: state.objects ?? [] };
+}
+
+function countedIn(node: ASTNode): [kind: string, list: ASTNode] | undefined {
+  const [name, list] = COMPARISONS.has(node.op) ? callOf((node.args as [ASTNode, ASTNode])[0]) : [];
+  const kind = name === 'size' && kindOfList(list!);
+  return kind ? [kind, list!] : undefined;
+}
+
+function conditionSighting(node: ASTNode, scope: Scope, wanted: boolean): Sighting {
+  const counted = countedIn(node);
+  if (counted) return sizeSighting(...counted, scope);
+  const [name, operand, key] = callOf(node);
+  const field = operand && placeOf(operand, scope)?.field;
+  if (field && name === 'rolledOut') return rolloutSighting(field.object);
+  if (field && name === 'ready') return readinessSighting(field.kind, field.object);
+  // A label that must be absent usually only picks the object out.
+  if (field && name === 'labelled' && wanted)
+    return fieldSighting({ ...field, steps: [...field.steps, 'metadata', 'labels', String(valueOf(key!, scope))] });
+  return readsSighting(readsOf(node, scope));
+}
+
+/** Of alternatives, those that came closest. A negated one only limits the objects that the others are about. */
+function closestWays(ways: readonly ASTNode[], scope: Scope): ASTNode[] {
+  const positive = ways.filter(({ op }) => op !== '!_' && op !== '!=');
+  const real = positive.length > 0 ? positive : ways.slice(-1);
+  const progress = real.map((way) => operandsOf(way, '&&').findIndex((one) => valueOf(one, scope) !== true));
+  return real.filter((_, index) => progress[index] === Math.max(...progress));
+}
+
+/** For a part that should have the wanted value, and has the other one or throws. */
+function sightingOf(node: ASTNode, scope: Scope, wanted: boolean): Sighting {
+  if (node.op === '!_') return sightingOf(node.args, scope, !wanted);
+  if (node.op === '?:') return sightingOf(node.args[valueOf(node.args[0], scope) === true ? 1 : 2], scope, wanted);
+  if (node.op === '&&' || node.op === '||') {
+    const failing = operandsOf(node, node.op).filter((part) => valueOf(part, scope) !== wanted);
+    const oneWouldDo = (node.op === '||') === wanted;
+    // What must not be true begins with conditions that pick the object out.
+    const deciding = !oneWouldDo ? failing : wanted ? closestWays(failing, scope) : failing.slice(-1);
+    return mostTelling(deciding.map((part) => sightingOf(part, scope, wanted)));
   }
-  const isNegated = condition.op === '!_';
-  const node = condition.op === '!_' ? condition.args : condition;
-  const shape = loopOf(node, {});
-  if (!shape) return undefined;
-  const isAll = shape.name === 'all' && !isNegated;
-  if (isAll && shape.list.op === 'list') return repeatedReader(node, shape.body);
-  const kind = kindOfList(shape.list);
-  if (!kind || !(isAll || shape.name === 'exists')) return undefined;
-  if (isAll || isNegated) return (scope) => culpritSighting(kind, loopOf(node, scope)!, scope, isAll);
-  return (scope) => noneSighting(kind, loopOf(node, scope)!, scope);
-}
-
-const isReadable = (node: ASTNode): boolean => operandsOf(node, '&&').every(readerOf);
-
-function sightingOf(node: ASTNode, scope: Scope): Sighting {
-  const failing = operandsOf(node, '&&').find((part) => valueOf(part, scope) !== true);
-  return (failing && readerOf(failing)?.(scope)) ?? {};
+  const loop = loopOf(node, scope);
+  return loop ? loopSighting(loop, scope, wanted) : conditionSighting(node, scope, wanted);
 }
 
 /** A check fails in every round until it passes, and `valueOf` compiles each node only once. */
@@ -136,9 +167,19 @@ const trees = new Map<string, ASTNode>();
 export function celSighting(expression: string, variables: Readonly<Record<string, unknown>>): Sighting {
   const tree = trees.get(expression) ?? parseExpression(expression).ast;
   trees.set(expression, tree);
-  const items = Object.entries(variables).map(([name, value]) => [name, { value, place: undefined }]);
-  return sightingOf(tree, Object.fromEntries(items) as Scope);
+  return sightingOf(tree, scopeOf(variables), true);
+}
+
+function isAboutObjects(node: ASTNode): boolean {
+  return operandsOf(node, '&&').every((condition) => {
+    if (countedIn(condition)) return true;
+    const isNegated = condition.op === '!_';
+    const loop = loopOf(condition.op === '!_' ? condition.args : condition, {});
+    const isAll = loop?.name === 'all' && !isNegated;
+    if (isAll && loop.list.op === 'list') return isAboutObjects(loop.body);
+    return loop !== undefined && kindOfList(loop.list) !== undefined && (isAll || loop.name === 'exists');
+  });
 }
 
 /** Whether `celSighting` has a sentence for every state in which the expression is not true. */
-export const hasSighting = (expression: string): boolean => isReadable(parseExpression(expression).ast);
+export const hasSighting = (expression: string): boolean => isAboutObjects(parseExpression(expression).ast);

@@ -1,5 +1,7 @@
+import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
+
 /**
- * What a failed check of a chapter saw, in plain sentences in which backticks mark code. None of them says what the
+ * What a failed check saw, in plain sentences in which backticks mark code. None of them says what the
  * check expected, because that is the solution.
  */
 export interface Sighting {
@@ -7,8 +9,12 @@ export interface Sighting {
   readonly symptom?: string;
   /** It takes the symptom's place when nothing is hidden. */
   readonly detail?: string;
-  /** What the detail is about. Unless the check's name mentions it, finding that out may be the exercise. */
+  /** The detail tells a setting, which says more than the state that follows from it. */
+  readonly isSetting?: boolean;
+  /** What the detail is about. Unless the task or the check's name mentions it, finding that out may be the exercise. */
   readonly about?: string;
+  /** The objects that were read, or that a request was sent to. */
+  readonly objects?: readonly ObjectRef[];
   /** It is told only when there is nothing else to say, not even by the author. */
   readonly fallback?: string;
 }
@@ -21,10 +27,25 @@ export function code(value: string): string {
   return `\`${line.length > MAX_CODE_LENGTH ? `${line.slice(0, MAX_CODE_LENGTH)}…` : line}\``;
 }
 
+/** `a`, `a and b`, `a, b and c` */
+export const listed = (parts: readonly string[]): string =>
+  parts.length > 1 ? `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}` : parts.join('');
+
 export const withFullStop = (text: string): string => text.trim().replace(/(?<![.!?…])$/, '.');
 
 /** For the types of check that only fill in `observed`, which is a phrase or a sentence. */
 export function sightingOfObserved(observed: string): Sighting {
   if (observed === '') return {};
   return { detail: withFullStop(/^\p{Lu}/u.test(observed) ? observed : `Found: ${observed}`) };
+}
+
+/** Of the conditions that fail together, the first gives the symptom, and the one that says most the detail. */
+export function mostTelling([first = {}, ...others]: readonly Sighting[]): Sighting {
+  const all = [first, ...others];
+  // What follows a missing object is no news.
+  const best = first.about ? first : (all.find((one) => one.isSetting) ?? all.find((one) => one.detail) ?? first);
+  const { symptom, fallback = best.fallback, objects = [] } = first;
+  const { symptom: _symptom, ...found } = best;
+  const read = [...new Set([...(best.objects ?? []), ...objects])];
+  return { ...found, ...(symptom && { symptom }), ...(fallback && { fallback }), objects: read };
 }

@@ -101,7 +101,9 @@ test('time ends no rep, and solving one after giving up changes no result', asyn
   expect((await repOf(host)).outcome).toMatchObject({ result: 'miss', seconds: 900, mistakes: [] });
   await host.ask('today:retry', { key });
   await host.kubectl('label', 'pods', '--all', 'tier=other');
-  await expect.poll(async () => (await repOf(host)).remarks.join(), { timeout: 60_000 }).toContain('other labels');
+  await expect
+    .poll(async () => JSON.stringify((await repOf(host)).remarks), { timeout: 60_000 })
+    .toContain('other labels');
   await host.kubectl('label', 'pods', '--all', 'tier-');
   await host.kubectl(...supportParts[0]!.text.split(' ').slice(1));
   await expect.poll(async () => (await repOf(host)).isSolvedLate, { timeout: 60_000 }).toBe(true);
@@ -118,14 +120,14 @@ test('a skill that was done unaided starts with its goal, and wrong attempts are
   const { key, support } = await repOf(host);
   expect(support).toBe('goal');
   const deployment = (await host.kubectl('get', 'deployments', '-o', 'name')).trim();
-  const remarks = async (): Promise<string> => (await repOf(host)).remarks.join();
+  const remarks = async (): Promise<string> => JSON.stringify((await repOf(host)).remarks);
   await host.kubectl('label', deployment, 'exposed=yes');
-  await expect.poll(remarks, { timeout: 60_000 }).toContain('Not true yet');
+  await expect.poll(remarks, { timeout: 60_000 }).toContain('Not met');
   await host.kubectl('expose', deployment, '--port=8080');
   await expect.poll(remarks, { timeout: 60_000 }).toContain('port is not 80');
   await host.ask('today:give-up', { key });
   await host.ask('today:retry', { key });
-  expect((await repOf(host)).outcome?.mistakes.join()).toContain('port is not 80');
+  expect(JSON.stringify((await repOf(host)).outcome?.mistakes)).toContain('port is not 80');
 });
 
 test('a remark that names the answer counts as help, and the skill returns sooner', async () => {
@@ -135,10 +137,10 @@ test('a remark that names the answer counts as help, and the skill returns soone
   await host.ask('today:start', { mode: 'skill', skill: 'create-deployment' });
   await host.ask('workspace:open', { id: 'today' });
   const [name, image] = [...(await repOf(host)).statement.matchAll(/<code[^>]*>(.*?)</g)].map((match) => match[1]!);
-  const remarks = async (): Promise<string> => (await repOf(host)).remarks.join();
+  const remarks = async (): Promise<string> => JSON.stringify((await repOf(host)).remarks);
   // What the first round of checks finds is no mistake, so that round has to be over.
   await host.kubectl('create', 'configmap', 'unrelated');
-  await expect.poll(remarks, { timeout: 60_000 }).toContain('Not true yet');
+  await expect.poll(remarks, { timeout: 60_000 }).toContain('Not met');
   await host.kubectl('run', name!, `--image=${image}`);
   await expect.poll(remarks, { timeout: 60_000 }).toContain('a Deployment');
   await host.kubectl('create', 'deployment', name!, `--image=${image}`);

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { examAnswer, examId } from '../../contracts/ipc/exam-validators.ts';
 import { ATTEMPT_ID, ATTEMPT_STATES, type AttemptView } from '../../contracts/ipc/exams.ts';
 import type { TaskResult } from '../../contracts/practice/index.ts';
+import { storedResult } from '../tasks/stored-result.ts';
 import { scoreExam } from './score.ts';
 
 export const ATTEMPT_VERSION = 1;
@@ -25,7 +26,10 @@ const taskSchema = z.object({
   gradingRuns: z.number().default(0),
   /** The launch of the app in which the last of those runs began. */
   gradingIn: z.string().optional(),
-  result: z.custom<TaskResult>((value) => resultShape.safeParse(value).success).optional(),
+  result: z
+    .custom<TaskResult>((value) => resultShape.safeParse(value).success)
+    .transform(storedResult)
+    .optional(),
   problem: z.string().optional(),
   /** Its cluster was opened after the exam, so it no longer proves anything. */
   isReviewed: z.boolean().default(false),

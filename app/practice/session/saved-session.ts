@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { OrreryError } from '../../base/errors/index.ts';
 import { JsonFile } from '../../base/files/json-file.ts';
 import { HELP_LEVELS, type TaskResult } from '../../contracts/practice/index.ts';
+import { storedResult } from '../tasks/stored-result.ts';
 
 const resultShape = z.object({ score: z.number(), checks: z.array(z.object({ id: z.string(), name: z.string() })) });
 
@@ -16,7 +17,10 @@ const sessionSchema = z.object({
   isSolutionShown: z.boolean().default(false),
   answer: z.union([z.string(), z.array(z.string()).readonly()]).optional(),
   checkCount: z.number().int().default(0),
-  result: z.custom<TaskResult>((value) => resultShape.safeParse(value).success).optional(),
+  result: z
+    .custom<TaskResult>((value) => resultShape.safeParse(value).success)
+    .transform(storedResult)
+    .optional(),
 });
 export type SavedSession = z.infer<typeof sessionSchema>;
 

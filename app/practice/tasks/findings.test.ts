@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { check } from '../../contracts/lab/chapter.ts';
-import { checkView } from '../../course/run/views.ts';
+import { checkView } from '../../course/run/check-view.ts';
 import { runCheck, type CheckContext } from '../../grading/checks/index.ts';
 import { misplacedResult } from '../../grading/findings/misplaced-file.ts';
 import { scoreTask } from './score.ts';
@@ -33,13 +33,13 @@ test.each([
   [ON_NODE, {}, 'there is no such file'],
   [ON_NODE, { 'control-plane:/opt/list': '' }, '/opt/list on control-plane is empty'],
 ])('the review of %o with %o says "%s", and nothing about the content', async (place, written, found) => {
-  const { state, observed, message } = await reviewOf(place, written);
+  const { state, observed, tip } = await reviewOf(place, written);
   expect(observed).toContain(found);
-  expect([state, message]).toEqual(['failing', undefined]);
+  expect([state, tip]).toEqual(['failing', undefined]);
 });
 
 test('wrong content gets the advice about it', async () => {
-  expect(await reviewOf(ON_NODE, { 'control-plane:/opt/list': 'b a' })).toMatchObject({ message: 'Sort them.' });
+  expect(await reviewOf(ON_NODE, { 'control-plane:/opt/list': 'b a' })).toMatchObject({ tip: 'Sort them.' });
 });
 
 test("a command's result is looked for on other hosts, and a system file is not", () => {
@@ -52,6 +52,6 @@ test('an outage is reported without the advice for a cluster that answers', () =
   const scaled = { ...check.parse({ id: 'scaled', cel: 'false', failure_message: 'Scale it.' }), points: 1 };
   const grade = { passed: false, expected: '', observed: '', outage: 'etcd' } as const;
   const [view] = scoreTask({ checks: [scaled], constraints: [] }, new Map([['scaled', grade]])).checks;
-  expect(view?.hint).toContain('etcd');
-  expect(view?.hint).not.toContain('Scale it.');
+  expect(view?.finding).toContain('etcd');
+  expect(view?.tip).toBeUndefined();
 });

@@ -38,6 +38,6 @@ test("a learner sees the check's message, and not the error of its expression", 
   const grade = await runCheck({ cel: 'captured.missing == 1' }, {} as never);
   expect(grade.error).toContain('No such key');
   const { checks } = scoreTask(task, new Map(Object.entries({ rule: grade, large: grade, small: grade })));
-  expect(checks[2]?.message).toBe('Keep it.');
+  expect(checks[2]?.finding).toBe('Keep it.');
   expect(JSON.stringify(checks)).not.toContain('No such key');
 });

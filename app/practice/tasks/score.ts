@@ -1,17 +1,8 @@
-import type { Check, CheckView } from '../../contracts/lab/index.ts';
+import type { Check } from '../../contracts/lab/index.ts';
 import type { Task } from '../../contracts/lab/task.ts';
 import type { TaskCheckView, TaskResult } from '../../contracts/practice/index.ts';
-import { checkView } from '../../course/run/views.ts';
-import type { Grade, Results } from '../../grading/grader.ts';
-
-/** An outage was observed, unlike what the author's message is about, so it takes that message's place as a hint. */
-function goalView(check: Check, grade: Grade | undefined): CheckView {
-  const role = check.answer ? 'answer' : 'goal';
-  const view = checkView(check, role, grade);
-  if (!grade?.outage || view.hint) return view;
-  const { message: hint } = checkView(check, role, { ...grade, hasNothingToJudge: true });
-  return { ...view, ...(hint && { hint }) };
-}
+import { checkView } from '../../course/run/check-view.ts';
+import type { Results } from '../../grading/grader.ts';
 
 /** A check earns its points when it passes. A broken constraint costs its deduction, or else all points. */
 export function scoreTask({ checks, constraints }: Pick<Task, 'checks' | 'constraints'>, results: Results): TaskResult {
@@ -26,7 +17,7 @@ export function scoreTask({ checks, constraints }: Pick<Task, 'checks' | 'constr
   const points = Math.max(0, sum(checks.filter(({ id }) => results.get(id)?.passed)) - lost);
   const views: TaskCheckView[] = [
     ...checks.map((check) => ({
-      ...goalView(check, results.get(check.id)),
+      ...checkView(check, check.answer ? 'answer' : 'goal', results.get(check.id)),
       points: check.points,
     })),
     ...constraints.map((check) => ({

@@ -5,7 +5,7 @@ import { namesTheAnswer, remarksOn } from './remarks.ts';
 const CHECKS = [
   { id: 'file', role: 'goal', name: 'The file is right' },
   { id: 'runs', role: 'goal', name: 'It runs' },
-  { id: 'absent', role: 'goal', name: 'Nothing is created', message: 'Something was created.' },
+  { id: 'absent', role: 'goal', name: 'Nothing is created', tip: 'Only the file is wanted.' },
   { id: 'kept', role: 'constraint', name: 'The Pods remain' },
 ] as const;
 const failing = (...ids: string[]): CheckView[] =>
@@ -13,9 +13,13 @@ const failing = (...ids: string[]): CheckView[] =>
 
 test.each([
   ['nothing was done', ['file', 'runs'], []],
-  ['one goal of two is reached', ['runs'], ['Not true yet: It runs.']],
-  ['the work broke a goal that held', ['absent'], ['Something was created.']],
-  ['only a constraint was touched', ['file', 'runs', 'kept'], ['No longer true: The Pods remain.']],
+  ['one goal of two is reached', ['runs'], [{ finding: 'Not met: It runs.' }]],
+  [
+    'the work broke a goal that held',
+    ['absent'],
+    [{ finding: 'Not met: Nothing is created.', tip: 'Only the file is wanted.' }],
+  ],
+  ['only a constraint was touched', ['file', 'runs', 'kept'], [{ finding: 'No longer true: The Pods remain.' }]],
   ['all is done', [], []],
 ])('the remarks when %s', (_, ids, remarks) => {
   expect(remarksOn(failing(...ids), failing('file', 'runs'))).toEqual(remarks);
@@ -27,13 +31,21 @@ test('a wrong attempt is told what it changed, and nothing that would give the f
     state: 'failing',
     expected: 'the answer',
     observed: 'the fault',
-    hint: 'A clue.',
+    finding: 'A clue.',
+    seen: 'It has the fault.',
+    tip: 'Look there.',
   };
-  expect(remarksOn([start], [start], true)).toEqual(['Not true yet: It runs.']);
-  expect(remarksOn([{ ...start, observed: '<b>' }], [start], true)).toEqual([
-    'Not true yet: It runs. Found: &#60;b&#62;',
-  ]);
-  expect(remarksOn([{ ...start, hint: 'That is a Pod.', isHintNew: true }], [start])).toEqual(['That is a Pod.']);
+  const told = (change: Partial<CheckView>, hasTried = true) => remarksOn([{ ...start, ...change }], [start], hasTried);
+  expect(told({})).toEqual([{ finding: 'Not met: It runs.' }]);
+  expect(told({ seen: 'Its new Pod has the fault.' })).toEqual([{ finding: 'Not met: It runs.' }]);
+  expect(told({ observed: '<b>' })).toEqual([{ finding: 'Not met: It runs. Found: &#60;b&#62;' }]);
+  expect(told({ observed: '81', seen: 'It has port 81.' })).toEqual([{ finding: 'Not met: It runs. It has port 81.' }]);
+  expect(told({ finding: 'That is a Pod.', isFindingNew: true }, false)).toEqual([{ finding: 'That is a Pod.' }]);
+});
+
+test("echoing the learner's own value is no help", () => {
+  const check: CheckView = { ...CHECKS[1], state: 'failing', seen: 'It has <code>replicas: 2</code>.' };
+  expect(namesTheAnswer([check], 'kubectl scale deployment web --replicas=3', 'Run three Pods.')).toBe(false);
 });
 
 test.each([
@@ -41,6 +53,6 @@ test.each([
   ['This step needs a Deployment.', 'Run a Deployment <code>web</code>.', false],
   ['There is no <code>web</code>. Check the name.', 'Run <code>web</code>.', false],
 ])('whether %j names the answer to %j', (hint, task, isHelp) => {
-  const check: CheckView = { ...CHECKS[1], state: 'failing', hint, isHintNew: true };
+  const check: CheckView = { ...CHECKS[1], state: 'failing', finding: hint, isFindingNew: true };
   expect(namesTheAnswer([check], 'kubectl create deployment web', task)).toBe(isHelp);
 });

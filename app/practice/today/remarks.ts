@@ -1,31 +1,37 @@
-import type { CheckView } from '../../contracts/lab/index.ts';
+import type { CheckView, Feedback } from '../../contracts/lab/index.ts';
 
 const MAX_FOUND_LENGTH = 200;
 
 /**
- * HTML: what keeps a rep from ticking. As in a chapter, a hint about something that the learner did comes at once.
+ * What keeps a rep from ticking. As in a chapter, a finding about something that the learner did comes at once.
  * Goals are named only after an attempt, and what they expect never is: that would be the answer.
  * @param atStart the same checks, on the cluster as it was set up
  * @param hasTried the learner changed the cluster, and it has had time to act on that
  */
-export function remarksOn(checks: readonly CheckView[], atStart: readonly CheckView[], hasTried = false): string[] {
+export function remarksOn(checks: readonly CheckView[], atStart: readonly CheckView[], hasTried = false): Feedback[] {
   const before = ({ id }: CheckView): CheckView | undefined => atStart.find((one) => one.id === id);
   const isUnderway = checks.some((check) =>
     check.role === 'answer' ? check.state === 'passing' : check.role === 'goal' && before(check)?.state !== check.state,
   );
 
-  function remarkOn(check: CheckView): string | undefined {
-    const { role, name, message, hint, isHintNew, observed } = check;
-    if (role === 'constraint') return message ?? `No longer true: ${name}.`;
-    if (hint && (isHintNew || (hasTried && hint !== before(check)?.hint))) return hint;
-    if (isUnderway && message) return message;
+  function remarkOn(check: CheckView): Feedback | undefined {
+    const { role, name, finding, isFindingNew, seen, observed, tip } = check;
     // What was found from the start may be the fault to find.
-    const found = hasTried && observed && observed !== before(check)?.observed ? ` Found: ${quoted(observed)}` : '';
-    return isUnderway || hasTried ? `Not true yet: ${name}.${found}` : undefined;
+    const hasChanged = (part: 'finding' | 'seen' | 'observed'): boolean =>
+      check[part] !== undefined && check[part] !== before(check)?.[part];
+    if (role === 'constraint') return { finding: finding ?? `No longer true: ${name}.` };
+    if (isFindingNew || ((hasTried || isUnderway) && hasChanged('finding'))) return { finding };
+    if (!isUnderway && !hasTried) return undefined;
+    const found = hasChanged('seen') ? seen : `Found: ${quoted(observed ?? '')}`;
+    return {
+      finding: hasTried && hasChanged('observed') ? `Not met: ${name}. ${found}` : `Not met: ${name}.`,
+      ...(isUnderway && tip && { tip }),
+    };
   }
 
   const failing = checks.filter(({ role, state }) => state === 'failing' && role !== 'answer');
-  return [...new Set(failing.flatMap((check) => remarkOn(check) ?? []))];
+  const remarks = failing.flatMap((check) => remarkOn(check) ?? []);
+  return [...new Map(remarks.map((remark) => [remark.finding, remark])).values()];
 }
 
 function quoted(text: string): string {
@@ -41,13 +47,13 @@ const wordsOf = (html: string): string[] =>
     .match(/[a-z]{3,}/g) ?? [];
 
 /**
- * Whether a hint about the learner's mistake has a word of the solution that they were meant to recall.
+ * Whether a finding about the learner's mistake has a word of the solution that they were meant to recall.
  * @param shown HTML: the task, and as much of the solution as the rep shows anyway
  */
 export function namesTheAnswer(checks: readonly CheckView[], solution: string, shown: string): boolean {
   const given = new Set(['kubectl', ...wordsOf(shown)]);
   const withheld = new Set(wordsOf(solution).filter((word) => !given.has(word)));
   return checks
-    .filter(({ role, state, isHintNew }) => role === 'goal' && state === 'failing' && isHintNew)
-    .some(({ hint = '' }) => wordsOf(hint).some((word) => withheld.has(word)));
+    .filter(({ role, state, isFindingNew }) => role === 'goal' && state === 'failing' && isFindingNew)
+    .some(({ finding = '' }) => wordsOf(finding).some((word) => withheld.has(word)));
 }

@@ -8,7 +8,7 @@ import {
   type Support,
   type TaskResult,
 } from '../../contracts/practice/index.ts';
-import type { CheckView, SolutionPart } from '../../contracts/lab/index.ts';
+import type { CheckView, Feedback, SolutionPart } from '../../contracts/lab/index.ts';
 import { emptyStep } from '../../course/progress/progress.ts';
 import { solutionOf } from '../../course/run/solution.ts';
 import { questionView } from '../../course/run/views.ts';
@@ -43,7 +43,7 @@ export class RepAttempt {
   #seconds = 0;
   #wasHelped = false;
   #answer: Answer | undefined;
-  #remarks: readonly string[] = [];
+  #remarks: readonly Feedback[] = [];
   #end: (Pick<RepOutcome, 'result' | 'reason' | 'mistakes'> & { readonly grades: Results }) | undefined;
   #replay: SolutionReplay | undefined;
   #isSolvedLate = false;
@@ -115,8 +115,8 @@ export class RepAttempt {
   }
 
   /** @param checks what the remarks are about */
-  remark(remarks: readonly string[], checks: readonly CheckView[]): void {
-    if (!this.isWatched || String(remarks) === String(this.#remarks)) return;
+  remark(remarks: readonly Feedback[], checks: readonly CheckView[]): void {
+    if (!this.isWatched || JSON.stringify(remarks) === JSON.stringify(this.#remarks)) return;
     this.#remarks = remarks;
     const { help, statement } = this.drawn;
     const textOf = (parts: readonly SolutionPart[]): string => parts.map(({ text }) => text).join(' ');

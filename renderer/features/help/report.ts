@@ -1,6 +1,7 @@
 import type { AppInfo, OpenWorkspace } from '../../../app/contracts/ipc/index.ts';
 import { shownChecks } from '../../../app/shared/map/held-back/open-questions.ts';
 import type { CheckView } from '../../../app/contracts/lab/index.ts';
+import { feedbackHtml } from '../../../app/shared/feedback.ts';
 import type { RepView } from '../../../app/contracts/practice/index.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
 import type { WorkspaceSession } from '../../workspace/session.svelte.ts';
@@ -75,7 +76,7 @@ function subjectOf({ session: { chapter, task, challenge }, rep, step: wanted }:
     return { name, checks: shownChecks(step).map(checkLine) };
   }
   if (task) return { name: `Seed: ${task.seed}`, checks: task.result?.checks.map(checkLine) ?? [] };
-  if (rep) return { name: `Rep: ${rep.title}, seed ${rep.seed}`, checks: rep.remarks.map(plainText) };
+  if (rep) return { name: `Rep: ${rep.title}, seed ${rep.seed}`, checks: rep.remarks.map(feedbackHtml).map(plainText) };
   if (!challenge) return { checks: [] };
   const { id, outcome = 'not checked' } = challenge.stage;
   const checks =
@@ -83,13 +84,9 @@ function subjectOf({ session: { chapter, task, challenge }, rep, step: wanted }:
   return { name: `Stage: ${id}`, checks };
 }
 
-function checkLine({
-  state,
-  name,
-  seen,
-  message = seen,
-}: Pick<CheckView, 'state' | 'name' | 'seen' | 'message'>): string {
-  return plainText(`[${state}] ${name}${message ? `: ${message}` : ''}`);
+function checkLine({ state, name, ...feedback }: CheckView): string {
+  const told = feedbackHtml(feedback);
+  return plainText(`[${state}] ${name}${told ? `: ${told}` : ''}`);
 }
 
 function plainText(html: string): string {

@@ -6,8 +6,10 @@
   import ShieldAlert from '@lucide/svelte/icons/shield-alert';
   import type { CheckView } from '../../../app/contracts/lab/index.ts';
   import Button from '../../ui/Button.svelte';
+  import CheckFeedback from './CheckFeedback.svelte';
   import Html from './Html.svelte';
   import { useLab } from './lab.svelte.ts';
+  import WhyLink from './WhyLink.svelte';
 
   const LOOKS = {
     open: { icon: Circle, word: 'To do' },
@@ -37,18 +39,15 @@
   const showsReason = $derived(isFailing && (isExplained || look === 'broken'));
 </script>
 
+{#snippet link()}{#if check.objects}<WhyLink objects={check.objects} />{/if}{/snippet}
+
 <li class={look}>
   <Icon size={15} role="img" aria-label={word} />
   <div>
     <Html inline html={check.name} />
-    {#if showsReason && (!check.hint || look === 'broken')}
-      <p><Html inline html={check.message ?? check.seen ?? 'This is not true at the moment.'} /></p>
-      {#if check.message && check.seen && check.seen !== check.message}
-        <p class="seen"><Html inline html={check.seen} /></p>
-      {/if}
-    {/if}
     {#if check.progress}<p>{check.progress}</p>
-    {:else if check.hint && (showsReason || check.isHintNew)}<p><Html inline html={check.hint} /></p>{/if}
+    {:else if showsReason}<CheckFeedback finding={check.finding} tip={check.tip} {link} />
+    {:else if check.isFindingNew || check.state === 'passing'}<CheckFeedback finding={check.finding} {link} />{/if}
     {#if check.needsReset}<p><Button onclick={() => lab.host.onreset(step)}>Try this step again</Button></p>{/if}
   </div>
 </li>
@@ -69,18 +68,16 @@
   }
   p {
     margin: 2px 0 0;
-    color: var(--warn);
+    color: var(--muted);
   }
-  .broken p,
+  .broken {
+    --finding: var(--bad);
+  }
   .broken > :global(svg) {
     color: var(--bad);
   }
   .checking > :global(svg) {
     color: var(--accent);
-  }
-  .checking p,
-  p.seen {
-    color: var(--muted);
   }
   @media (prefers-reduced-motion: no-preference) {
     .checking > :global(svg) {

@@ -5,6 +5,7 @@
   import type { StepView } from '../../../app/contracts/lab/index.ts';
   import { holdsClues } from '../../../app/shared/map/held-back/open-questions.ts';
   import Button from '../../ui/Button.svelte';
+  import CheckFeedback from './CheckFeedback.svelte';
   import GivenAnswer from './GivenAnswer.svelte';
   import Html from './Html.svelte';
   import { useSession } from '../../workspace/session.svelte.ts';
@@ -145,7 +146,12 @@
       <p class="lesson"><GivenAnswer {question} /></p>
     {/each}
   {:else if isJustDone}
-    <div class="body"><Html {html} /></div>
+    <div class="body">
+      <Html {html} />
+      {#each step.checks.filter((check) => check.finding) as check (check.id)}
+        <div class="remark"><CheckFeedback finding={check.finding} /></div>
+      {/each}
+    </div>
   {/if}
   {#if step.otherWays && (isExpanded || isJustDone)}<OtherWays ways={step.otherWays} />{/if}
 </section>
@@ -278,5 +284,8 @@
       height: 1px;
       overflow: hidden;
     }
+  }
+  .remark {
+    margin-bottom: 12px;
   }
 </style>

@@ -32,7 +32,7 @@
   const checks = $derived(shownChecks(step).filter(({ role }) => role !== 'answer'));
   const isAnswered = $derived(step.question?.verdict === 'right');
   const hasBrokenRule = $derived(checks.some(({ role, state }) => role === 'constraint' && state === 'failing'));
-  const suggestsReset = $derived(checks.some(({ hint }) => hint?.includes('Reset step')));
+  const suggestsReset = $derived(checks.some((one) => one.finding?.includes('Reset step')));
   const offersReset = $derived(isClosed || hasBrokenRule || suggestsReset);
   const isOvertaken = $derived.by(() => {
     const { steps } = lab.chapter;

@@ -5,6 +5,7 @@
   import ShieldAlert from '@lucide/svelte/icons/shield-alert';
   import type { TaskCheckView, TaskResult } from '../../../app/contracts/practice/index.ts';
   import { count } from '../../ui/format.ts';
+  import CheckFeedback from '../lab/CheckFeedback.svelte';
   import Html from '../lab/Html.svelte';
 
   const LOOKS = {
@@ -30,24 +31,23 @@
   {#each checks as check (check.id)}
     {@const look = lookOf(check)}
     {@const { Icon, word } = LOOKS[look]}
-    <!-- A goal's message is the same for every failure, so it must not read as a finding. -->
-    {@const tip = look === 'failed' && !check.hint ? check.message : undefined}
-    {@const reason = tip ? undefined : (check.hint ?? check.message)}
     <li class={look}>
       <Icon size={15} role="img" aria-label={word} />
       <div>
         <Html inline html={check.name} />
         {#if check.state === 'unknown'}<p>Not checked: {check.observed}.</p>
-        {:else if reason}<p><Html inline html={reason} /></p>{/if}
-        {#if check.state === 'failing' && check.observed}
-          <dl>
-            {#if check.expected}<dt>Expected</dt>
-              <dd>{check.expected}</dd>{/if}
-            <dt>Found</dt>
-            <dd>{check.observed}</dd>
-          </dl>
+        {:else}
+          <CheckFeedback finding={check.finding} tip={check.tip}>
+            {#if check.state === 'failing' && check.observed}
+              <dl>
+                {#if check.expected}<dt>Expected</dt>
+                  <dd>{check.expected}</dd>{/if}
+                <dt>Found</dt>
+                <dd>{check.observed}</dd>
+              </dl>
+            {/if}
+          </CheckFeedback>
         {/if}
-        {#if tip}<p class="tip"><strong>General tip:</strong> <Html inline html={tip} /></p>{/if}
         {#if look === 'broken'}<p>
             {check.deduction ? `This costs ${count(check.deduction, 'point')}.` : 'A broken rule makes the score 0.'}
           </p>{/if}
@@ -98,8 +98,8 @@
     margin: 2px 0 0;
     color: var(--muted);
   }
-  .tip {
-    margin-top: 6px;
+  .broken {
+    --finding: var(--bad);
   }
   .broken p {
     color: var(--bad);
@@ -126,7 +126,6 @@
     border-top: 1px solid var(--hairline);
     font-size: var(--size-2);
   }
-  .tip strong,
   .left-behind strong {
     font-weight: 600;
   }

@@ -24,11 +24,11 @@ test('a result says what was expected and found, what a rule cost, and what was 
   expect(textOf('Left behind')).toBe('Deployment default/test was created');
 });
 
-test('advice that rests on no observation follows the finding, as a general tip', async () => {
-  const failed = { ...result.checks[1]!, message: 'Set the replicas.' };
-  const checks = [failed, { ...failed, id: 'seen', hint: 'You scaled another one.' }];
+test('advice that rests on no observation follows the finding, as a tip', async () => {
+  const failed = { ...result.checks[1]!, tip: 'Set the replicas.' };
+  const checks = [failed, { ...failed, id: 'seen', tip: undefined, finding: 'You scaled another one.' }];
   renderInApp(TaskChecks, { result: { ...result, checks } }, await new FakeHosts().startApp());
   const [general, seen] = screen.getAllByRole('listitem').map(({ textContent }) => textContent.replaceAll(/\s+/g, ' '));
-  expect(general).toMatch(/Found 5 General tip: Set the replicas\./);
+  expect(general).toMatch(/Found 5 Tip: Set the replicas\./);
   expect(seen).toMatch(/You scaled another one\. Expected 4 Found 5 0/);
 });

@@ -1,16 +1,16 @@
 <script lang="ts">
-  import Html from '../lab/Html.svelte';
+  import type { Feedback } from '../../../app/contracts/lab/index.ts';
+  import CheckFeedback from '../lab/CheckFeedback.svelte';
 
-  let { remarks }: { remarks: readonly string[] } = $props();
+  let { remarks, isLive = true }: { remarks: readonly Feedback[]; isLive?: boolean } = $props();
 </script>
 
-<div role="status">
-  {#each remarks as html, index (index)}<p><Html inline {html} /></p>{/each}
+<div role={isLive ? 'status' : undefined}>
+  {#each remarks as remark, index (index)}<div class="remark"><CheckFeedback {...remark} /></div>{/each}
 </div>
 
 <style>
-  p {
+  .remark {
     margin: 0 0 16px;
-    color: var(--warn);
   }
 </style>

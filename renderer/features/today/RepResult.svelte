@@ -32,7 +32,9 @@
   const isPlayed = $derived(rep.replay?.state === 'played');
   const isPlaying = $derived(rep.replay?.state === 'playing');
   const hasPicture = $derived(rep.sort !== 'read');
-  const laterRemarks = $derived(rep.remarks.filter((remark) => !outcome.mistakes.includes(remark)));
+  const laterRemarks = $derived(
+    rep.remarks.filter(({ finding }) => outcome.mistakes.every((one) => one.finding !== finding)),
+  );
 
   const [before, after] = $derived.by(() => {
     const { rightAnswer = '' } = outcome;
@@ -95,7 +97,8 @@
     {#if outcome.rightAnswer}<p>The answer is <strong><Prose text={outcome.rightAnswer} /></strong>.</p>{/if}
   {/if}
   {#if outcome.mistakes.length > 0 && !rep.isSolvedLate}
-    <p><strong>Your attempt.</strong> <Html inline html={outcome.mistakes.join(' ')} /></p>
+    <p class="attempt"><strong>Your attempt</strong></p>
+    <RepRemarks remarks={outcome.mistakes} isLive={false} />
   {/if}
   <RepRemarks remarks={laterRemarks} />
   {#if isMiss || rep.sort === 'predict'}
@@ -209,5 +212,8 @@
   .link > :global(svg) {
     flex: none;
     margin-top: 2px;
+  }
+  p.attempt {
+    margin-bottom: 0;
   }
 </style>

@@ -1,5 +1,12 @@
 // Words a situation, rep, practice task or exam task for the ear, as a lesson of one step.
-import type { RepView, RoundView, SituationView, TaskView } from '../../../app/contracts/practice/index.ts';
+import type {
+  RepView,
+  RoundView,
+  SituationView,
+  TaskCheckView,
+  TaskView,
+} from '../../../app/contracts/practice/index.ts';
+import { feedbackHtml } from '../../../app/shared/feedback.ts';
 import { verdictText } from '../../features/practice/words.ts';
 import { PHASE_WORDS, scoreText, UNCOUNTED_WORDS } from '../../features/today/situation-words.ts';
 import { NEXT_SHORTCUT, verdictOf } from '../../features/today/words.ts';
@@ -56,7 +63,7 @@ export function lessonOfRep({ key, number, title, statement, question, outcome }
     outcome &&
     joined([
       sentenceOf(verdictOf(outcome, question !== undefined)),
-      ...outcome.mistakes.map(sentences),
+      ...outcome.mistakes.map(feedbackHtml).map(sentences),
       outcome.rightAnswer && sentenceOf(`The answer is ${outcome.rightAnswer}`),
       sentences(outcome.solution.explanation),
       wayOn(round),
@@ -65,11 +72,21 @@ export function lessonOfRep({ key, number, title, statement, question, outcome }
   return lessonOf(key, numbered('Rep', number, round, title), task, result);
 }
 
+function spokenFailure({ name, role, finding, observed, tip }: TaskCheckView): string {
+  return joined([
+    `${role === 'constraint' ? 'Broken rule' : 'Not met'}: ${sentences(name)}`,
+    sentences(finding),
+    observed && sentenceOf(`Found: ${observed}`),
+    sentences(feedbackHtml({ tip })),
+  ]);
+}
+
 export function lessonOfTask(task: TaskView): Lesson {
   const { id, seed, title, statement, result, checkCount } = task;
   const score =
     result && `Check ${checkCount}: ${result.points} of ${count(result.maxPoints, 'point')}. ${verdictText(task)}`;
-  return lessonOf(`${id}/${seed}`, title, taskOf(statement), score);
+  const failed = result?.checks.filter(({ state }) => state === 'failing').map(spokenFailure) ?? [];
+  return lessonOf(`${id}/${seed}`, title, taskOf(statement), score && joined([score, ...failed]));
 }
 
 /** @param title with the task's number, which also tells it from the others */

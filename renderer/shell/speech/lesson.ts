@@ -1,5 +1,6 @@
 // Words a chapter for the ear.
 import type { ChapterView, CheckView, StepView } from '../../../app/contracts/lab/index.ts';
+import { feedbackHtml } from '../../../app/shared/feedback.ts';
 import { shownChecks } from '../../../app/shared/map/held-back/open-questions.ts';
 import { verdictOn } from '../../../app/shared/prediction-verdict.ts';
 import { titleOf } from '../../features/lab/pointing.ts';
@@ -66,7 +67,7 @@ function spokenCheck(check: CheckView): SpokenCheck[] {
   const name = sentences(check.name);
   const isRule = check.role === 'constraint' || check.needsReset === true;
   if (check.state !== 'failing') return [{ name, isPassed: check.state === 'passing' && !isRule && !check.isGiven }];
-  const reason = sentences(check.hint ?? check.message ?? check.seen ?? 'This is not true at the moment.');
-  const remark = isRule ? `Broken rule: ${name}` : check.isHintNew && check.hint ? reason : undefined;
+  const reason = sentences(feedbackHtml(check));
+  const remark = isRule ? `Broken rule: ${name}` : check.isFindingNew ? sentences(check.finding) : undefined;
   return [{ name, isPassed: false, reason, remark }];
 }

@@ -129,7 +129,7 @@ const CASES: Record<string, Row[]> = {
   ],
   'a check is named when it passes, and explained only on request': [
     [after(0, [failing]), 'First app. Run it.'],
-    [{ checksAsked: 1 }, 'Not yet: It runs. No Pod is ready.'],
+    [{ checksAsked: 1 }, 'Not met: It runs. No Pod is ready.'],
     [{}, ''],
     [after(0, [passed]), 'Passed: It runs.'],
     [{}, ''],

@@ -138,7 +138,7 @@ function progress(before: Lesson, lesson: Lesson, wasAsked: boolean): string[] {
 function newsOfCheck(check: SpokenCheck, before: SpokenCheck | undefined, wasAsked: boolean): string[] {
   const { name, isPassed, reason, remark } = check;
   if (isPassed) return wasAsked || !before?.isPassed ? [`Passed: ${name}`] : [];
-  if (wasAsked && (remark ?? reason)) return [`Not yet: ${name} ${remark ?? reason}`];
+  if (wasAsked && (remark ?? reason)) return [`Not met: ${name} ${reason ?? remark}`];
   return remark && remark !== before?.remark ? [remark] : [];
 }
 

@@ -6,8 +6,7 @@ import type { Check } from '../../contracts/lab/index.ts';
 import { runCheck, type CheckContext } from '../../grading/checks/index.ts';
 import { briefOf, textOf } from '../../workspaces/step-brief.ts';
 import { loadChapter } from '../loader/loader.ts';
-import { hidesDetails } from './seen.ts';
-import { chapterCheckView } from './views.ts';
+import { chapterCheckView, hidesDetails } from './check-view.ts';
 
 function object(kind: string, name: string, rest: object = {}, metadata: object = {}): { kind: string } {
   return { kind, metadata: { name, namespace: 'default', ...metadata }, ...rest } as { kind: string };
@@ -44,7 +43,7 @@ const CONTEXT = contextOf(OBJECTS, {
 
 async function viewOf(spec: object, isHidden: boolean): Promise<ReturnType<typeof chapterCheckView>> {
   const check = checkSchema.parse({ id: 'one', name: 'It works', ...spec });
-  return chapterCheckView(check, 'goal', await runCheck(check, CONTEXT), isHidden);
+  return chapterCheckView(check, 'goal', await runCheck(check, CONTEXT), { isHidden });
 }
 
 const seenOf = async (spec: object, isHidden = false): Promise<string | undefined> =>
@@ -52,7 +51,7 @@ const seenOf = async (spec: object, isHidden = false): Promise<string | undefine
 const ofWeb = (condition: string): object => ({
   cel: `deployments.exists(d, named(d, 'default', 'web') && ${condition})`,
 });
-const NOT_SET_UP = 'The Deployment exists, but it is not set up this way yet.';
+const NOT_SET_UP = 'The Deployment exists, but it is not set up this way.';
 
 it.each([
   [
@@ -78,11 +77,15 @@ it.each([
     'The Pod is not ready.',
   ],
   [{ cel: "!pods.exists(p, named(p, 'default', 'job'))" }, 'Pod `job` still exists.', 'The Pod still exists.'],
-  [{ cel: 'pods.all(p, ready(p))' }, 'Pod `job` does not meet this.', 'At least one Pod does not meet this.'],
+  [
+    { cel: 'pods.all(p, ready(p))' },
+    'Pod `job` is not ready (ImagePullBackOff).',
+    'At least one Pod does not meet this.',
+  ],
   [
     { cel: 'size(pods.filter(p, ready(p))) >= 2' },
     'No Pod meets this at the moment.',
-    'The number of Pods that meet this is not right yet.',
+    'No Pod meets this at the moment.',
   ],
   [
     { cel: "endpointslices.exists(e, labelled(e, 'kubernetes.io/service-name', 'late') && has(e.endpoints))" },
@@ -91,8 +94,8 @@ it.each([
   ],
   [
     { assert: { kind: 'Pod', metadata: { name: 'job' }, status: { phase: 'Running' } } },
-    'Pod `job` is Pending (ImagePullBackOff).',
-    'The Pod exists, but its status does not show this yet.',
+    'Pod `job` is not ready (ImagePullBackOff).',
+    'The Pod exists, but its status does not show this.',
   ],
   [
     { http: { url: 'http://web' } },
@@ -116,10 +119,10 @@ it.each([
 describe('a failed check gives nothing away', () => {
   it.each([
     [{ kind: 'CronJob', metadata: { name: 'backup' }, spec: { concurrencyPolicy: 'Forbid' } }, /concurrency|Forbid/],
-    [{ kind: 'Secret', metadata: { name: 'login' }, data: { word: 'other' } }, /c2VjcmV0|other/],
+    [{ kind: 'Secret', metadata: { name: 'login' }, data: { word: 'other' } }, /c2VjcmV0|secret|other/],
   ])('of %j', async (assert, secret) => {
     const view = await viewOf({ assert }, false);
-    expect(view.seen).toMatch(/exists/);
+    expect(view.seen).toMatch(/exists|different content/);
     expect(JSON.stringify(view)).not.toMatch(secret);
   });
 
@@ -132,8 +135,10 @@ describe('a failed check gives nothing away', () => {
   it('of the reason for an outage', () => {
     const check = checkSchema.parse({ id: 'one', cel: 'false' });
     const grade = { passed: false, expected: '', observed: '', outage: 'etcd' as const };
-    expect(chapterCheckView(check, 'goal', grade, false).message).toContain('etcd');
-    expect(chapterCheckView(check, 'goal', grade, true).message).toContain('The API server does not answer');
+    expect(chapterCheckView(check, 'goal', grade, { isHidden: false }).finding).toContain('etcd');
+    expect(chapterCheckView(check, 'goal', grade, { isHidden: true }).finding).toContain(
+      'The API server does not answer',
+    );
   });
 
   it.each([

@@ -1,0 +1,187 @@
+// What Check now says, in small chapters on the simulator.
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { KubeObject } from '../../contracts/k8s/index.ts';
+import { parseChapter } from '../../course/index.ts';
+import { listObjects } from '../../grading/checks/objects.ts';
+import { act } from '../../grading/faults/actions.ts';
+import { isDefault } from '../../grading/sightings/defaults.ts';
+import { Bench } from './bench.ts';
+import { feedbackSummary } from './feedback-jobs.ts';
+import { saysMoreThan, toldInStep, wordingProblems } from './feedback.ts';
+import { simulated } from './ground.ts';
+
+let bench: Bench;
+beforeEach(() => (bench = new Bench({ tools: '', labCommand: '', runtime: '' }, simulated)).start());
+afterEach(() => bench.dispose());
+
+async function open(step: object, more: object = {}): Promise<void> {
+  const head = { apiVersion: 'lab/v1alpha1', kind: 'Chapter', id: 'one', title: 'One', minutes: 1 };
+  const matter = { ...head, difficulty: 'beginner', steps: [{ id: 'do', ...step }], ...more };
+  await bench.open(parseChapter(`---\n${JSON.stringify(matter)}\n---\n`, 'one'));
+}
+
+async function create(apiVersion: string, kind: string, name: string, rest: object): Promise<void> {
+  const { client } = bench.cluster;
+  const { namespaced, ...ref } = await client.resolveKind(apiVersion, kind);
+  const object = { apiVersion, kind, metadata: { name }, ...rest };
+  await client.create({ ...ref, ...(namespaced && { namespace: 'default' }) }, object);
+}
+
+async function told(): Promise<string[]> {
+  await bench.pass(20_000);
+  await bench.run.check();
+  return (await toldInStep(bench, 'do')).flatMap(({ lines }) => lines);
+}
+
+const stop = (component: string) => act([{ 'component.stop': component }], bench.run.context());
+const template = (image: string, more: object = {}) => ({
+  metadata: { labels: { app: 'web' } },
+  spec: { containers: [{ name: 'app', image }], ...more },
+});
+const workload = (image = 'nginx:1.27', more: object = {}) => ({
+  spec: { selector: { matchLabels: { app: 'web' } }, template: template(image, more) },
+});
+const deploy = (image?: string, more?: object) => create('apps/v1', 'Deployment', 'web', workload(image, more));
+const expose = (spec: object) => create('v1', 'Service', 'web', { spec: { selector: { app: 'web' }, ...spec } });
+const RUNS = {
+  id: 'runs',
+  cel: "deployments.exists(d, named(d, 'default', 'web') && rolledOut(d))",
+  failure_message: 'It needs a ready Pod.',
+};
+const ON_WORKER = { nodeSelector: { 'kubernetes.io/hostname': 'worker-1' } };
+
+test('the finding comes first, then Why on its unhealthy object, and then the labelled tip', async () => {
+  await open({ checks: [RUNS] });
+  await deploy('nginx:1.27', { nodeSelector: { disk: 'none' } });
+  expect(await told()).toEqual([
+    'Deployment `web` asks for 1 Pod and has 1: 1 up to date, 0 available. One of its newest Pods is Pending, and has no node.',
+    'Why? (Deployment web)',
+    'Tip: It needs a ready Pod.',
+  ]);
+});
+
+test('a step that holds explanations back keeps to the symptom, without Why', async () => {
+  await open({ checks: [RUNS], holdsBack: ['explanations'] });
+  await deploy('nginx:1.27', { nodeSelector: { disk: 'none' } });
+  expect(await told()).toEqual(['The Deployment has not finished its rollout.', 'Tip: It needs a ready Pod.']);
+});
+
+test.each([
+  ['container-runtime/worker-1', /^The container runtime on `worker-1` is not running\. That may be why/],
+  ['kube-scheduler', /^The scheduler is not running\./],
+  ['kube-controller-manager', /^The controller manager is not running\./],
+])('%s is named first if the learner has left it off', async (component, sentence) => {
+  await open({ checks: [RUNS] });
+  await stop(component);
+  await deploy('nginx:1.27', ON_WORKER);
+  expect((await told())[0]).toMatch(sentence);
+});
+
+test('what is off is not named if the check does not need it', async () => {
+  await open({ checks: [RUNS] });
+  await deploy('nginx:none', ON_WORKER);
+  await bench.pass(5_000);
+  for (const component of ['kubelet/worker-2', 'kube-scheduler', 'kube-proxy/worker-1']) await stop(component);
+  expect((await told()).join()).not.toContain('not running');
+});
+
+test.each([
+  ['a switch', { 'component.stop': 'kubelet/worker-1' }],
+  ['a script', { 'node.run': { node: 'worker-1', run: 'systemctl stop kubelet' } }],
+])('what a fault has stopped with %s is not given away', async (_, inject) => {
+  const faults = [{ id: 'silent', inject, revert: { 'component.start': 'kubelet/worker-1' } }];
+  await open({ checks: [RUNS], faults: ['silent'] }, { faults });
+  await deploy('nginx:1.27', { nodeName: 'worker-1' });
+  expect((await told()).join()).not.toContain('kubelet');
+});
+
+test('a switch that was pressed in place of the right one is named', async () => {
+  await open({ checks: [{ id: 'off', component: { id: 'kube-scheduler', running: false } }] });
+  await told();
+  await stop('kube-proxy/worker-1');
+  expect(await told()).toEqual(['`kube-scheduler` is running. `kube-proxy/worker-1` is stopped now.']);
+});
+
+test.each([
+  [{ ports: [{ port: 8080 }] }, 'Service `web` has only `port: 8080`.'],
+  [{ ports: [{ port: 80, targetPort: 81 }] }, 'Service `web` has `targetPort: 81`.'],
+  [{ ports: [{ port: 80 }], selector: { app: 'wbe' } }, 'Service `web` selects `app=wbe`, and has no endpoints.'],
+])('a failed request is told with what its Service does: %j', async (spec, sentence) => {
+  await open({ checks: [{ id: 'serves', http: { url: 'http://web.default' } }] });
+  await deploy();
+  await expose(spec);
+  expect((await told())[0]).toContain(sentence);
+});
+
+test.each([
+  [{ kind: 'User', name: 'jane' }, /gives this user Role `reader`, which allows `get` on `pod` of the core group\.$/],
+  [{ kind: 'Group', name: 'jane' }, /No binding names this user\. .* names Group `jane`, which is somebody else\.$/],
+])('a denied request is told with the binding of %j', async (subject, sentence) => {
+  const access = { user: 'jane', verb: 'list', resource: 'pods', namespace: 'default', allowed: true };
+  await open({ checks: [{ id: 'may', access }] });
+  const version = 'rbac.authorization.k8s.io/v1';
+  await create(version, 'Role', 'reader', { rules: [{ apiGroups: [''], resources: ['pod'], verbs: ['get'] }] });
+  await create(version, 'RoleBinding', 'reads', { roleRef: { kind: 'Role', name: 'reader' }, subjects: [subject] });
+  const [finding] = await told();
+  expect(finding).toMatch(sentence);
+  expect(finding).not.toContain('list');
+});
+
+test("a node's state can be a finding's condition, and a command can print what it found", async () => {
+  const onNode = (run: string) => ({ node: 'worker-1', run });
+  const hints_when = [{ onNode: onNode('test -e /root/a.bak'), say: 'There is a backup.' }];
+  await open({ checks: [{ id: 'on', onNode: { ...onNode('grep -q on /root/a'), found: 'cat /root/a' }, hints_when }] });
+  await act([{ 'node.run': onNode('echo off > /root/a') }], bench.run.context());
+  expect(await told()).toEqual(['Found on worker-1: `off`.']);
+  await act([{ 'node.run': onNode('touch /root/a.bak') }], bench.run.context());
+  expect(await told()).toEqual(['There is a backup.']);
+});
+
+test('whatever the API server adds to a manifest counts as a default', async () => {
+  await open({ checks: [RUNS] });
+  const probed = { containers: [{ name: 'app', image: 'nginx:1.27', readinessProbe: { tcpSocket: { port: 80 } } }] };
+  const job = { template: template('busybox:1.36', { restartPolicy: 'Never' }) };
+  const written = [
+    ['apps/v1', 'Deployment', workload('', probed)],
+    ['apps/v1', 'StatefulSet', workload()],
+    ['v1', 'Service', { spec: { ports: [{ port: 80 }] } }],
+    ['v1', 'Pod', { spec: probed }],
+    [
+      'v1',
+      'PersistentVolumeClaim',
+      { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } },
+    ],
+    ['batch/v1', 'CronJob', { spec: { schedule: '0 0 * * *', jobTemplate: { spec: job } } }],
+  ] as const;
+  const notDefault = new Set<string>();
+  for (const [version, kind, rest] of written) {
+    await create(version, kind, 'plain', rest);
+    const all = await listObjects({ kind }, bench.run.context());
+    const object = all.find(({ metadata }) => metadata.name === 'plain') as KubeObject & { spec: object };
+    const compare = (stored: unknown, own: unknown, steps: string[]): void => {
+      if (own === undefined && !isDefault({ kind, object, steps }, stored)) notDefault.add(steps.at(-1)!);
+      if (typeof own !== 'object') return;
+      for (const [key, value] of Object.entries(stored as object))
+        compare(value, (own as Record<string, unknown>)[key], [...steps, key]);
+    };
+    compare(object.spec, rest.spec, ['spec']);
+  }
+  // Every learner knows these, so they are told.
+  notDefault.delete('nodeName');
+  expect([...notDefault].sort()).toEqual(['replicas', 'type']);
+});
+
+test('a case fails for what is said or left unsaid, and not for the name of a check', () => {
+  const said = [{ heading: 'It has 3 replicas', lines: ['It has `replicas: 2`.', 'Tip: Scale it.'] }];
+  expect([...wordingProblems(said, { says: [/replicas: 2/], mustNotSay: [/3/] })]).toEqual([]);
+  expect([...wordingProblems(said, { says: [/image/], mustNotSay: [/Scale/] })]).toHaveLength(2);
+});
+
+test('a wrong solution says more only with a new sentence, whatever its Pods are called', () => {
+  const saying = (...lines: string[]) => [{ heading: '', lines }];
+  const untouched = saying('Pod `web-7d44558dfc-cn75x` is Pending. It has no node.');
+  expect(saysMoreThan(saying('Pod `web-59ddb98457-8n8gs` is Pending.', 'Why? (Pod web)'), untouched)).toBe(false);
+  expect(saysMoreThan(saying('It has `replicas: 2`.'), untouched)).toBe(true);
+  const notes = ['step a, wrong solution "x": only what the untouched step gets', 'step a, wrong solution "y"\n  z'];
+  expect(feedbackSummary(notes)).toEqual([expect.stringContaining('hide nothing, 1 of 2')]);
+});
