@@ -53,11 +53,14 @@ export const API_SERVER: Rules = group(
       when: /the object has been modified; please apply/,
       topic: 'conflict',
       say: (command) =>
-        command.flag('filename')
+        command.flag('filename', 'kustomize')
           ? helpAtLine(
               command,
-              /^ +resourceVersion:/m,
-              'This file is a copy of a stored object, which has changed since. Export it again and repeat your edit. Without its resourceVersion line, this file would overwrite the newer change.',
+              /^[ \t]+"?resourceVersion"?:/m,
+              // An apply changes the resourceVersion, so a fresh export would work only once.
+              command.verb === 'apply'
+                ? 'This manifest has the resourceVersion of an object that has changed since. A new export would work only once. To keep the file, check with kubectl get that it lacks no newer change, which could be lost. Then remove metadata.resourceVersion and metadata.uid from it.'
+                : 'This file is a copy of a stored object, which has changed since. Export it again and repeat your edit. Without its resourceVersion line, this file would overwrite the newer change.',
             )
           : 'Something else changed the object at the same time. Run the command again.',
     },

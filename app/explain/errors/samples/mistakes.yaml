@@ -3480,6 +3480,9 @@ commands:
       Resource: "apps/v1, Resource=deployments", GroupVersionKind: "apps/v1, Kind=Deployment"
       Name: "hello", Namespace: "default"
       for: "stale.yaml": error when patching "stale.yaml": Operation cannot be fulfilled on deployments.apps "hello": the object has been modified; please apply your changes to the latest version and try again
+  - command: kubectl replace -f stale.yaml
+    exitCode: 1
+    output: 'Error from server (Conflict): error when replacing "stale.yaml": Operation cannot be fulfilled on deployments.apps "hello": the object has been modified; please apply your changes to the latest version and try again'
   - command: kubeclt get nodes
     exitCode: 127
     output: "bash: kubeclt: command not found"
