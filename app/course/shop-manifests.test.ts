@@ -9,7 +9,7 @@ import { parse, stringify } from 'yaml';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import { checkSpecs } from '../contracts/lab/chapter.ts';
 import { TestLab } from '../lab-server/testing.ts';
-import { runCheck } from '../grading/checks/index.ts';
+import { runCheck, type CheckResult } from '../grading/checks/index.ts';
 
 type Files = Readonly<Record<string, string | Buffer>>;
 
@@ -55,12 +55,16 @@ async function deploy(files: Files, command = 'apply -f deploy'): Promise<void> 
   await kubectl(command);
 }
 
-async function verdict(spec: object = WHOLE): Promise<string> {
+function check(spec: object = WHOLE): Promise<CheckResult> {
   const manifests = checkSpecs.manifests.parse({ path: 'deploy', namespace, ...spec });
   const context = { cluster: lab.cluster, files: lab.folder, memory, now: 0, signal: new AbortController().signal };
   // As in a chapter, one signal serves many requests at once.
   setMaxListeners(0, context.signal);
-  const { passed, observed, error } = await runCheck({ manifests }, { ...context, traceFrom: 0, given: undefined });
+  return runCheck({ manifests }, { ...context, traceFrom: 0, given: undefined });
+}
+
+async function verdict(spec: object = WHOLE): Promise<string> {
+  const { passed, observed, error } = await check(spec);
   expect(error).toBeUndefined();
   expect(passed).toBe(observed === AGREES);
   return observed;
@@ -127,6 +131,30 @@ describe('right work', () => {
     expect(await verdict()).toContain('has the annotation `pv.kubernetes.io/bind-completed`');
     layOut({ ...SHOP, 'db-claim.yaml': withoutVolume.replace(/.*bind-completed.*\n/, '') });
     expect(await verdict()).toBe(AGREES);
+  });
+
+  test('an exported file passes with a remark, whose cure lets it be applied again', async () => {
+    await deploy(SHOP);
+    const exported = {
+      'secret.yaml': await kubectl('get secret db -o yaml'),
+      'settings.yaml': await kubectl('get configmap settings -o yaml'),
+    };
+    layOut({ ...SHOP, ...exported });
+    await kubectl('delete secret/db configmap/settings');
+    await kubectl('apply -f deploy');
+    const { passed, advice } = await check();
+    expect(passed).toBe(true);
+    expect(advice).toMatch(
+      /^`deploy\/secret.yaml` has a `resourceVersion`.*`metadata.uid`.*`deploy\/settings.yaml`\.$/,
+    );
+
+    layOut({
+      ...SHOP,
+      ...each((name, text) => [name, text.replaceAll(/^ +(resourceVersion|uid):.*\n/gm, '')], exported),
+    });
+    await kubectl('apply -f deploy');
+    await kubectl('apply -f deploy');
+    expect(await check()).toMatchObject({ passed: true, advice: undefined });
   });
 
   test('a quota that is used up neither refuses a file nor hides a difference', async () => {
@@ -326,10 +354,20 @@ describe('a field that only the cluster has', () => {
   const REMEDY = /remove it with `kubectl (.*) -n shop-\d+`/;
   const patch = (spec: object): string => `patch deployment shop -p ${JSON.stringify({ spec })}`;
   const patchPod = (spec: object): string => patch({ template: { spec } });
+  const withStrategy = (text: string): Files => edited('shop.yaml', 'replicas: 2', `replicas: 2\n  strategy: ${text}`);
+  const RECREATE = patch({ strategy: { type: 'Recreate', rollingUpdate: null } });
+  const SURGE = patch({ strategy: { rollingUpdate: { maxSurge: 3 } } });
 
   test.each<[string, Files, string, string]>([
     ['a new field', SHOP, 'apply -f deploy', patch({ minReadySeconds: 5 })],
     ['in place of a default', SHOP, 'apply -f deploy', patch({ revisionHistoryLimit: 3 })],
+    ['in an empty strategy', withStrategy('{}'), 'apply -f deploy', RECREATE],
+    [
+      'beside a limit of the rollout',
+      withStrategy('{ rollingUpdate: { maxUnavailable: 0 } }'),
+      'apply -f deploy',
+      SURGE,
+    ],
     ['after create', SHOP, 'create -f deploy', 'set env deployment/shop DEBUG=1'],
     ['after server-side apply', SHOP, 'apply --server-side -f deploy', 'set env deployment/shop DEBUG=1'],
     ["a Secret's key", SHOP, 'apply -f deploy', 'patch secret db -p {"stringData":{"OLD":"x"}}'],
@@ -348,6 +386,37 @@ describe('a field that only the cluster has', () => {
     await deploy({ 'all.yaml': TEXTS.join('---\n') });
     await kubectl(patch({ minReadySeconds: 5 }));
     expect(REMEDY.exec(await verdict())?.[1]).toBe('edit deployment shop');
+  });
+
+  test('is removed so that the next apply knows what the file had', async () => {
+    await deploy(edited('shop.yaml', 'replicas: 2', 'replicas: 2\n  revisionHistoryLimit: 3'));
+    await kubectl(patch({ minReadySeconds: 5 }));
+    await kubectl(REMEDY.exec(await verdict())![1]!);
+    layOut(SHOP);
+    await kubectl('apply -f deploy');
+    expect(await verdict()).toBe(AGREES);
+  });
+
+  test('is removed with an editor if a replacement would scale an autoscaled Deployment down', async () => {
+    await deploy(edited('shop.yaml', '  replicas: 2\n', ''));
+    await kubectl(patch({ minReadySeconds: 5 }));
+    expect(REMEDY.exec(await verdict())?.[1]).toMatch(/^replace/);
+    await kubectl('autoscale deployment shop --min=3 --max=4');
+    expect(REMEDY.exec(await verdict())?.[1]).toBe('edit deployment shop');
+  });
+
+  test.each<[string, Files, string, Files]>([
+    ['names only its type', withStrategy('{ type: RollingUpdate }'), SURGE, withStrategy('{ type: RollingUpdate }')],
+    ['was dropped from the file', withStrategy('{}'), RECREATE, SHOP],
+  ])('is reset by an apply if the strategy %s', async (_, applied, detour, files) => {
+    await deploy(applied);
+    await kubectl(detour);
+    layOut(files);
+    const observed = await verdict();
+    expect(observed).toContain('spec.strategy');
+    expect(observed).not.toMatch(REMEDY);
+    await kubectl('apply -f deploy');
+    expect(await verdict()).toBe(AGREES);
   });
 
   test('is not called a leftover if an apply removes it', async () => {

@@ -2,24 +2,27 @@ import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { DryRunError } from '../manifests/as-stored.ts';
 import { mismatchesOf, unreadableIn, type Mismatch } from '../manifests/compare.ts';
 import { readManifests, type ManifestFolder } from '../manifests/read-manifests.ts';
-import { cannotRead, editorMessage } from '../manifests/words.ts';
-import type { CheckContext, CheckType } from './check.ts';
+import { cannotRead, editorMessage, exportedInWords } from '../manifests/words.ts';
+import type { CheckContext, CheckResult, CheckType } from './check.ts';
 
 /** More would bury the step. The others are named once these are fixed. */
 const MOST_NAMED = 3;
 
-/** @returns how the reading that is nearest to the cluster differs from it, or nothing if one agrees */
-async function faultOf(spec: CheckSpecs['manifests'], context: CheckContext): Promise<string | undefined> {
+type Verdict = Omit<CheckResult, 'expected'>;
+
+/** Passes if one reading agrees with the cluster. Otherwise it tells how the nearest one differs. */
+async function verdictOn(spec: CheckSpecs['manifests'], context: CheckContext): Promise<Verdict> {
   const folder = await readManifests(spec.path, context);
   let nearest: readonly Mismatch[] | undefined;
   for (const reading of folder.readings) {
     // A malformed file in a subfolder is mentioned only if a manifest is missing.
     if (nearest && unreadableIn(reading, spec).length > 0) continue;
     const mismatches = await mismatchesOf(reading, spec, context);
-    if (mismatches.length === 0) return undefined;
+    if (mismatches.length === 0)
+      return { passed: true, observed: 'they agree', advice: exportedInWords(reading.definitions) };
     if (!nearest || isNearer(mismatches, nearest)) nearest = mismatches;
   }
-  return inWords(nearest ?? [], folder, context);
+  return { passed: false, observed: await mismatchesInWords(nearest ?? [], folder, context) };
 }
 
 /** A reading that has the objects says more than one that lacks them, however many fields differ. */
@@ -28,7 +31,7 @@ function isNearer(one: readonly Mismatch[], other: readonly Mismatch[]): boolean
   return (lacking(one) - lacking(other) || one.length - other.length) < 0;
 }
 
-async function inWords(
+export async function mismatchesInWords(
   mismatches: readonly Mismatch[],
   { texts, readings }: ManifestFolder,
   context: CheckContext,
@@ -56,11 +59,10 @@ async function inWords(
 export const manifests: CheckType<'manifests'> = {
   kind: 'manifests',
   async run(spec, context) {
-    const fault = await faultOf(spec, context).catch((error: unknown) => {
-      if (error instanceof DryRunError) return `The API server would not try the manifests out: ${error.message}`;
-      throw error;
+    const verdict = await verdictOn(spec, context).catch((error: unknown): Verdict => {
+      if (!(error instanceof DryRunError)) throw error;
+      return { passed: false, observed: `The API server would not try the manifests out: ${error.message}` };
     });
-    const expected = `the cluster agrees with the manifests in ${spec.path}`;
-    return { passed: fault === undefined, expected, observed: fault ?? 'they agree' };
+    return { ...verdict, expected: `the cluster agrees with the manifests in ${spec.path}` };
   },
 };

@@ -4,8 +4,8 @@ import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import type { CheckContext } from '../checks/check.ts';
 import { authored, storedForm, without } from './as-stored.ts';
 import { conflictingCopies } from './copies.ts';
-import { concerns, differences, isLeftOut } from './field-differences.ts';
-import { leftovers } from './leftovers.ts';
+import { concerns, differences, isLeftOut, type Difference } from './field-differences.ts';
+import { isReplaceable, leftovers } from './leftovers.ts';
 import { isAutoscaled, liveObjects, namesNeedingManifest } from './live-objects.ts';
 import { keyOf, namespaceOf, type Definition, type Reading, type Unreadable } from './read-manifests.ts';
 import { unusableManifests } from './unusable.ts';
@@ -27,6 +27,8 @@ export interface Mismatch {
   readonly refusedFile?: string;
   /** No file defines the object, perhaps because of a mistake in one. */
   readonly lacksManifest?: boolean;
+  /** The field that differs, if it is about one. */
+  readonly difference?: Difference;
   /** The way out, if applying the file is none. */
   readonly remedy?: string;
 }
@@ -45,7 +47,9 @@ export async function mismatchesOf(reading: Reading, spec: Spec, context: CheckC
   const definitions = [...keys].map((key) => here.findLast(({ object }) => keyOf(object) === key));
   const compared = [...keys].map((key, index) => {
     const definition = definitions[index];
-    return definition ? compare(definition, reading, spec, context) : Promise.resolve([lackOf(key, reading, spec)]);
+    return definition
+      ? compareObject(definition, reading, spec, context)
+      : Promise.resolve([lackOf(key, reading, spec)]);
   });
   const mismatches = (await Promise.all(compared)).flat();
   if (mismatches.length > 0 || spec.fields) return mismatches;
@@ -91,10 +95,11 @@ function lackOf(key: string, { definitions }: Reading, { path, namespace, object
   return { text, lacksManifest: true };
 }
 
-async function compare(
+/** How one definition differs from its object in the cluster. */
+export async function compareObject(
   definition: Definition,
-  { definitions }: Reading,
-  spec: Spec,
+  { definitions }: Pick<Reading, 'definitions'>,
+  spec: Omit<Spec, 'objects'>,
   context: CheckContext,
 ): Promise<Mismatch[]> {
   const { file, object } = definition;
@@ -119,8 +124,11 @@ async function compare(
   // A default that the cluster lacks follows from another difference, as `rollingUpdate` does from a strategy's type.
   const causes = found.filter((one) => one.inCluster !== undefined || !isLeftOut(object, one));
   const kept = await leftovers(causes, definition, live, context);
+  const inSameFile = definitions.filter((one) => one.file === file);
+  const mayReplace = kept.length > 0 && (await isReplaceable(inSameFile, spec.namespace, context));
   return (causes.length > 0 ? causes : found).map((difference) => ({
     text: differenceInWords(definition, difference),
-    ...(kept.includes(difference) && { remedy: leftoverRemedy(definition, definitions, spec.namespace) }),
+    difference,
+    ...(kept.includes(difference) && { remedy: leftoverRemedy(definition, spec.namespace, mayReplace) }),
   }));
 }

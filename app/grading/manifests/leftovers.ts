@@ -3,11 +3,14 @@ import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { CheckContext } from '../checks/check.ts';
 import { asWritten } from './as-stored.ts';
 import { dryRun } from './dry-run.ts';
-import { isLeftOut, valueAt, type Difference } from './field-differences.ts';
-import { keyOf, type Definition } from './read-manifests.ts';
+import { isLeftOut, isMap, valueAt, type Difference } from './field-differences.ts';
+import { isAutoscaled } from './live-objects.ts';
+import { keyOf, namespaceOf, type Definition } from './read-manifests.ts';
 import { remembered } from './remembered.ts';
+import { lastApplied } from './writers.ts';
 
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+/** `kubectl replace` fails on these or drops their class, because the cluster fills fields in when it creates them. */
+const IRREPLACEABLE = ['PersistentVolumeClaim', 'Ingress', 'Job', 'Pod'];
 
 /** Of the differences, those about a field that the file leaves out and that `kubectl apply` would keep. */
 export async function leftovers(
@@ -28,15 +31,37 @@ export async function leftovers(
   return candidates.filter(({ path, inCluster }) => isKept(inCluster, valueAt(merged, path)));
 }
 
-/** kubectl removes what the file had at the last apply, and the rest of a strategy that the file names. */
-function isRemoved({ path }: Difference, object: KubeObject, live: KubeObject): boolean {
-  const isInStrategy = path.length === 3 && path[1] === 'strategy';
-  if (isInStrategy && valueAt(object, path.slice(0, 2))) return true;
-  try {
-    return valueAt(JSON.parse(live.metadata.annotations?.[LAST_APPLIED] ?? '{}'), path) !== undefined;
-  } catch {
-    return false;
+/** Whether `kubectl replace` of a file with these definitions would work, and harm none of their objects. */
+export async function isReplaceable(
+  definitions: readonly Definition[],
+  defaultNamespace: string,
+  context: CheckContext,
+): Promise<boolean> {
+  for (const { object } of definitions) {
+    if (IRREPLACEABLE.includes(object.kind) || object.metadata.resourceVersion) return false;
+    // A replacement without `replicas` scales a workload down to one Pod.
+    const metadata = { ...object.metadata, namespace: namespaceOf(object, defaultNamespace) };
+    const lacksReplicas = valueAt(object, ['spec', 'replicas']) === undefined;
+    if (lacksReplicas && (await isAutoscaled({ ...object, metadata }, context))) return false;
   }
+  return true;
+}
+
+/** kubectl removes what the file had at the last apply and has no more, with all that is below it. */
+function isRemoved({ path }: Difference, object: KubeObject, live: KubeObject): boolean {
+  const firstMissing = path.findIndex((_, index) => valueAt(object, path.slice(0, index + 1)) === undefined);
+  const dropped = firstMissing < 0 ? path : path.slice(0, firstMissing + 1);
+  return valueAt(lastApplied(live), dropped) !== undefined;
+}
+
+/** kubectl has the server clear the rest of a Deployment's strategy, unless the file's is empty. */
+function withRetainedKeys(manifest: Definition['object']): Definition['object'] {
+  const spec = valueAt(manifest, ['spec']);
+  const strategy = valueAt(spec, ['strategy']);
+  if (manifest.kind !== 'Deployment' || !isMap(spec) || !isMap(strategy)) return manifest;
+  const $retainKeys = Object.keys(strategy).filter((key) => strategy[key] !== null);
+  if ($retainKeys.length === 0) return manifest;
+  return { ...manifest, spec: { ...spec, strategy: { ...strategy, $retainKeys } } } as Definition['object'];
 }
 
 /** A map or a list may also hold what the comparison ignores. */
@@ -51,13 +76,12 @@ async function mergedInto(
 ): Promise<KubeObject | undefined> {
   const { namespace = '', managedFields = [] } = live.metadata;
   const isServerSide = managedFields.some(({ manager, operation }) => manager === 'kubectl' && operation === 'Apply');
-  const patch = (type: string, query = ''): ReturnType<typeof dryRun> => {
-    const body = asWritten(object, live);
-    return dryRun({ method: 'PATCH', body, namespace, contentType: `application/${type}`, query }, context);
-  };
+  const written = asWritten(object, live);
+  const patch = (type: string, body = written, query = ''): ReturnType<typeof dryRun> =>
+    dryRun({ method: 'PATCH', body, namespace, contentType: `application/${type}`, query }, context);
   let answer = await (isServerSide
-    ? patch('apply-patch+yaml', '&fieldManager=kubectl&force=true')
-    : patch('strategic-merge-patch+json'));
+    ? patch('apply-patch+yaml', written, '&fieldManager=kubectl&force=true')
+    : patch('strategic-merge-patch+json', withRetainedKeys(written)));
   // A custom resource takes no strategic patch.
   if ('code' in answer && answer.code === 415) answer = await patch('merge-patch+json');
   return 'stored' in answer ? answer.stored : undefined;

@@ -72,10 +72,9 @@ export async function readManifests(folder: string, context: CheckContext): Prom
   const plain = [...texts].filter(([file]) => !used.has(file));
   const directoryOf = (file: string): string => (file === folder ? folder : posix.dirname(file));
   const plainIn = (directory: string): Reading =>
-    joined(
-      plain
-        .filter(([file]) => directoryOf(file) === directory)
-        .map(([file, text]) => remembered(context, `read ${file}`, text, () => readFile(file, text))),
+    readPlainFiles(
+      plain.filter(([file]) => directoryOf(file) === directory),
+      context,
     );
   const ownKustomization = kustomizations.find(({ file }) => directoryOf(file) === folder);
   const own = ownKustomization ?? plainIn(folder);
@@ -91,6 +90,11 @@ export async function readManifests(folder: string, context: CheckContext): Prom
   const trees = visible.length < loose.length ? [visible, loose] : [loose];
   const additions = [...others, ...loose, ...trees.map((tree) => joined([...tree, ...outermost]))];
   return { readings: [own, ...additions.map((addition) => joined([addition, own]))], texts };
+}
+
+/** What these files, given by path and text, define. A file is parsed again only when it has changed. */
+export function readPlainFiles(files: readonly (readonly [string, string])[], context: CheckContext): Reading {
+  return joined(files.map(([file, text]) => remembered(context, `read ${file}`, text, () => readFile(file, text))));
 }
 
 function joined(readings: readonly Reading[]): Reading {

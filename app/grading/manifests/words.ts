@@ -12,8 +12,6 @@ import { keyOf, type Definition, type Unreadable } from './read-manifests.ts';
 import { remembered } from './remembered.ts';
 
 const LONGEST_VALUE = 90;
-/** `kubectl replace` fails on these or drops their class, because the cluster fills fields in when it creates them. */
-const IRREPLACEABLE = ['PersistentVolumeClaim', 'Ingress', 'Job', 'Pod'];
 
 /** A backtick or a line break in the learner's text would end the code early. */
 export const code = (text: string): string => `\`${text.replaceAll('`', "'").replaceAll(/\s+/g, ' ')}\``;
@@ -60,18 +58,24 @@ export function differenceInWords({ file, object }: Definition, difference: Diff
 }
 
 /** What to do about a field that `kubectl apply` keeps. */
-export function leftoverRemedy({ file, object }: Definition, all: readonly Definition[], namespace: string): string {
+export function leftoverRemedy({ file, object }: Definition, namespace: string, mayReplace: boolean): string {
   const word = (text: string): string => (/^[\w./-]+$/.test(text) ? text : `"${text}"`);
   const source = isKustomizationName(posix.basename(file)) ? `-k ${word(posix.dirname(file))}` : `-f ${word(file)}`;
-  const isReplaceable = all
-    .filter((one) => one.file === file)
-    .every(({ object: { kind, metadata } }) => !IRREPLACEABLE.includes(kind) && !metadata.resourceVersion);
   // Without --save-config, the next apply would not know what the file had.
-  const command = isReplaceable
+  const command = mayReplace
     ? `kubectl replace ${source} --save-config`
     : `kubectl edit ${object.kind.toLowerCase()} ${object.metadata.name}`;
   const removal = code(namespace === 'default' ? command : `${command} -n ${namespace}`);
   return `Applying the file again will not help: \`kubectl apply\` keeps a field that an earlier command left behind. Add the field to the file if you want it, or remove it with ${removal}.`;
+}
+
+/** A remark on the files that were saved from `kubectl get`, which agree with the cluster but cannot be kept so. */
+export function exportedInWords(definitions: readonly Definition[]): string | undefined {
+  const exported = definitions.filter(({ object }) => object.metadata.resourceVersion);
+  const [first, ...others] = new Set(exported.map(({ file }) => file));
+  if (first === undefined) return undefined;
+  const rest = others.length > 0 ? ` Do the same in ${others.map(code).join(', ')}.` : '';
+  return `${code(first)} has a \`resourceVersion\`, so applying it fails with a Conflict once the object has changed. Remove \`metadata.resourceVersion\` and \`metadata.uid\` from a manifest that you keep.${rest}`;
 }
 
 export function copiesInWords({ earlier, winner }: Copies): string {
