@@ -29,3 +29,12 @@ test.each([
 ])('%s', (expression, expected, observed) => {
   expect(celFinding(expression, variables, 'answer.txt')).toEqual({ expected, observed });
 });
+
+test('of several ways to pass, only the one that was attempted is told', () => {
+  const subjects = [{ kind: 'ServiceAccount', namespace: 'shop' }];
+  const expression = "subjects.exists(s, s.kind == 'User' || (s.kind == 'ServiceAccount' && s.namespace == 'ci'))";
+  expect(celFinding(expression, { subjects })).toEqual({
+    expected: '[0].namespace of subjects is ci',
+    observed: 'shop',
+  });
+});

@@ -17,6 +17,12 @@ const distinct = (texts: readonly string[], separator: string): string => {
 export const operandsOf = (node: ASTNode, op: '&&' | '||'): ASTNode[] =>
   node.op === op ? node.args.flatMap((part) => operandsOf(part, op)) : [node];
 
+/** Of alternatives that all fail, those that pass the most of their own conditions. */
+export function furthestWays(ways: readonly ASTNode[], scope: Scope): ASTNode[] {
+  const progress = ways.map((way) => operandsOf(way, '&&').findIndex((one) => valueOf(one, scope) !== true));
+  return ways.filter((_, index) => progress[index] === Math.max(...progress));
+}
+
 /** It picks an object out, and says nothing about its settings. */
 function isIdentity(node: ASTNode): boolean {
   if (['named', 'podOf'].includes(callOf(node)[0])) return true;
@@ -84,7 +90,8 @@ function findingOf(node: ASTNode, scope: Scope, wanted: boolean): Finding {
     if ((node.op === '&&') === wanted) return findingOf(failing[0]!, scope, wanted);
     // Any of them would do, but nobody is asked to rename an object.
     const settings = failing.filter((part) => !isIdentity(part));
-    const ways = (settings.length > 0 ? settings : failing).map((part) => findingOf(part, scope, wanted));
+    const open = settings.length > 0 ? settings : failing;
+    const ways = (wanted ? furthestWays(open, scope) : open).map((part) => findingOf(part, scope, wanted));
     return {
       expected: distinct(
         ways.map(({ expected }) => expected),

@@ -1,7 +1,7 @@
 // What a false CEL expression saw. It is followed down to the objects and fields that make it false.
 import type { ASTNode } from '@marcbachmann/cel-js';
 import { parseExpression } from '../checks/expression.ts';
-import { operandsOf, scopeOf } from '../findings/cel-finding.ts';
+import { furthestWays, operandsOf, scopeOf } from '../findings/cel-finding.ts';
 import { callOf, itemsOf, kindOfList, loopOf, partsOf, placeOf, unconverted, valueOf } from '../findings/cel-scope.ts';
 import type { Field, Item, Loop, Scope } from '../findings/cel-scope.ts';
 import { isMap } from '../findings/values.ts';
@@ -141,9 +141,7 @@ function conditionSighting(node: ASTNode, scope: Scope, wanted: boolean): Sighti
 /** Of alternatives, those that came closest. A negated one only limits the objects that the others are about. */
 function closestWays(ways: readonly ASTNode[], scope: Scope): ASTNode[] {
   const positive = ways.filter(({ op }) => op !== '!_' && op !== '!=');
-  const real = positive.length > 0 ? positive : ways.slice(-1);
-  const progress = real.map((way) => operandsOf(way, '&&').findIndex((one) => valueOf(one, scope) !== true));
-  return real.filter((_, index) => progress[index] === Math.max(...progress));
+  return furthestWays(positive.length > 0 ? positive : ways.slice(-1), scope);
 }
 
 /** For a part that should have the wanted value, and has the other one or throws. */
