@@ -16,6 +16,7 @@ import { CHALLENGE_IDS, workspaceIdOf } from '../../challenges/challenge.ts';
 import { challengeJobs } from './challenge-jobs.ts';
 import { Bench } from './bench.ts';
 import { scanChapters } from './built-chapters.ts';
+import { chapterMutationJobs, mutationSummary } from './chapter-mutation.ts';
 import { chapterFeedbackJob, feedbackSummary, practiceFeedbackJob } from './feedback-jobs.ts';
 import { recordingJobs, recordingProofs } from './figures/figure-jobs.ts';
 import { gradeCase, gradeTaskCase, readCases } from './grade.ts';
@@ -75,7 +76,9 @@ npm run labs -- record [CHAPTER|FIGURE...]  record all figures, or the named one
                   --faults [FAULT...]       record Why's words about the sweep's faults instead
 npm run labs -- grade FILE [CHAPTER|ID...]  play the grading cases in a JSON file
                   --feedback                print what the learner is told after each
-npm run labs -- mutate [TASK...]            list the mutants of the solutions that still get full points
+npm run labs -- mutate [TASK|CHAPTER...]    list the mutants of the solutions that still pass; without names, of all tasks
+                  --chapters                of all chapters, with policies and permissions first
+                  --minutes N               start no mutant of a chapter after so many minutes
                   --changed COMMIT          of the tasks that differ from that commit
 npm run labs -- list [--json]               list the chapters, tasks, skills, reps and situations; the JSON also has the goals
 npm run labs -- new NAME                    create a small, passing chapter
@@ -94,6 +97,7 @@ const OPTIONS = {
   folder: { type: 'string' },
   jobs: { type: 'string' },
   seed: { type: 'string' },
+  minutes: { type: 'string' },
   match: { type: 'string' },
   shard: { type: 'string' },
   variant: { type: 'string' },
@@ -513,12 +517,25 @@ async function record(names: readonly string[], flags: Flags): Promise<void> {
 
 async function mutate(names: readonly string[], flags: Flags): Promise<void> {
   const library = new TaskLibrary(folderOf(flags));
+  const { minutes } = flags;
+  if (minutes !== undefined && !/^[1-9]\d*$/.test(minutes)) throw new Error('--minutes takes a positive whole number');
   const chosen = flags.changed === undefined ? names : [...names, ...changedTasks(folderOf(flags), flags.changed)];
-  const isAll = chosen.length === 0 && flags.changed === undefined;
+  const isAll = chosen.length === 0 && flags.changed === undefined && !flags.chapters;
   const ids = isAll ? library.summaries.map(({ id }) => id) : [...new Set(chosen)];
-  const jobs = ids.flatMap((id) => mutationJobs(library, id, seedOf(flags)));
-  await runJobs(jobs, lanesFor(flags, names), tools, report);
-  if (!isLane) console.log(`${total.passed} passed, ${total.failed} failed`);
+  const scanned = scanChapters(folderOf(flags));
+  const named = ids.filter((id) => !library.has(id)).map((id) => find(scanned, id));
+  const chapters = flags.chapters && named.length === 0 ? scanned.chapters : named;
+  const deadline = Date.now() + Number(minutes ?? Infinity) * 60_000;
+  const jobs = [
+    ...ids.filter((id) => library.has(id)).flatMap((id) => mutationJobs(library, id, seedOf(flags))),
+    ...chapterMutationJobs(chapters, scanned.chapters, () => Date.now() < deadline),
+  ];
+  const notes: string[] = [];
+  await runJobs(jobs, lanesFor(flags, names), tools, (outcome) => {
+    report(outcome);
+    notes.push(...(outcome.notes ?? []));
+  });
+  if (!isLane) console.log([...mutationSummary(notes), `${total.passed} passed, ${total.failed} failed`].join('\n'));
 }
 
 function listedGoals(chapters: readonly LoadedChapter[], tasks: TaskLibrary): object[] {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { SolutionLine } from '../../contracts/lab/index.ts';
-import { mutantsOf } from './mutants.ts';
+import { changingMutantsOf, mutantsOf } from './mutants.ts';
 
 const whatOf = (solve: SolutionLine[], statement = '') => mutantsOf(solve, statement).map(({ what }) => what);
 
@@ -51,5 +51,15 @@ it('tells mutants with the same description apart', () => {
   expect(mutants.map(({ what }) => what)).toEqual([
     'without kubectl apply -f a.yaml',
     'without kubectl apply -f a.yaml (2)',
+  ]);
+});
+
+it("changes the stated values in a step's edits, and leaves no line out", () => {
+  const edit = { edit: 'a.yaml', replace: 'port: 80', with: 'port: 80\n  replicas: 3\n  paused: 7' };
+  expect(changingMutantsOf([edit, 'kubectl apply -f a.yaml'], 'Run 3 Pods on port 80.')).toEqual([
+    {
+      what: 'in a.yaml, replicas is 4',
+      solve: [{ ...edit, with: 'port: 80\n  replicas: 4\n  paused: 7' }, 'kubectl apply -f a.yaml'],
+    },
   ]);
 });

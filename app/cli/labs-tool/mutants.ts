@@ -1,4 +1,4 @@
-// Small mistakes made on purpose in a task's solution. Grading should notice each of them.
+// Small mistakes made on purpose in the solution of a task or a step. Grading should notice each of them.
 import { isCollection, isMap, isScalar, isSeq, parseAllDocuments, visit, type Document, type Pair } from 'yaml';
 import type { SolutionLine } from '../../contracts/lab/index.ts';
 
@@ -6,6 +6,8 @@ export interface Mutant {
   /** A task explains a mutant by a part of this text. */
   readonly what: string;
   readonly solve: readonly SolutionLine[];
+  /** It leaves a line out, and changes nothing. */
+  readonly isOmission?: boolean;
 }
 
 /** Another version of one line or file. */
@@ -89,9 +91,9 @@ function fileVariations(content: string, statement: string): Variation[] {
 }
 
 /** Numbers the repeats of a description, so that a task can explain one without hiding the other. */
-function numbered({ what, solve }: Mutant, index: number, all: readonly Mutant[]): Mutant {
+function numbered({ what, ...mutant }: Mutant, index: number, all: readonly Mutant[]): Mutant {
   const earlier = all.slice(0, index).filter((other) => other.what === what).length;
-  return { what: earlier > 0 ? `${what} (${earlier + 1})` : what, solve };
+  return { what: earlier > 0 ? `${what} (${earlier + 1})` : what, ...mutant };
 }
 
 /** Drops each command, widens each selector and role, and changes each value that the statement gives. */
@@ -104,7 +106,7 @@ export function mutantsOf(solve: readonly SolutionLine[], statement: string): Mu
         solve: withLine({ ...line, content: text }),
       }));
     if (typeof line === 'object' && 'edit' in line)
-      return [{ what: `without the edit of ${line.replace}`, solve: withLine() }];
+      return [{ what: `without the edit of ${line.replace}`, solve: withLine(), isOmission: true }];
     if (typeof line === 'object' && 'wait' in line) return [];
     const command = typeof line === 'string' ? line : line.run;
     if (READS_ONLY.test(command)) return [];
@@ -112,7 +114,30 @@ export function mutantsOf(solve: readonly SolutionLine[], statement: string): Mu
       what,
       solve: withLine(typeof line === 'string' ? text : { ...line, run: text }),
     }));
-    return [{ what: `without ${command}`, solve: withLine() }, ...varied];
+    return [{ what: `without ${command}`, solve: withLine(), isOmission: true }, ...varied];
   });
   return mutants.map(numbered);
+}
+
+/** A chapter often has the learner edit a file. The new text is a fragment, so it is read line by line. */
+function editMutants(solve: readonly SolutionLine[], statement: string): Mutant[] {
+  return solve.flatMap((line, index) => {
+    if (typeof line !== 'object' || !('edit' in line)) return [];
+    return [...line.with.matchAll(/(\w+): "?([\w./:%-]+)/g)]
+      .filter(
+        ([field, key = '', value = '']) =>
+          !IDENTIFIERS.has(key) && isStated(value, statement) && !line.replace.includes(field),
+      )
+      .map(({ 0: field, 1: key, 2: value = '', index: start }) => {
+        const end = start + field.length;
+        const changed = line.with.slice(0, end - value.length) + otherValue(value) + line.with.slice(end);
+        const what = `in ${line.edit}, ${key} is ${otherValue(value)}`;
+        return { what, solve: solve.toSpliced(index, 1, { ...line, with: changed }) };
+      });
+  });
+}
+
+/** Only those that change a value, a selector or a permission. A step's solution also has lines that just look. */
+export function changingMutantsOf(solve: readonly SolutionLine[], statement: string): Mutant[] {
+  return [...mutantsOf(solve, statement).filter(({ isOmission }) => !isOmission), ...editMutants(solve, statement)];
 }

@@ -18,7 +18,7 @@ export function changedTasks(folder: string, commit: string): string[] {
 }
 
 /** A mutant can leave `rollout status` or `drain` waiting for ever. @throws when the line fails or keeps waiting */
-function playImpatiently(line: SolutionLine, bench: Bench): Promise<void> {
+export function playImpatiently(line: SolutionLine, bench: Bench): Promise<void> {
   const time = bench.cluster.capability('time')!;
   const end = time.state.now + LONGEST_WAIT_MS;
   return bench.play([line], () => (time.state.now > end ? Promise.reject(new Error('it hangs')) : Promise.resolve()));
