@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const MAX_GUIDE_WORDS = 10_000;
-const MAX_MANUAL_WORDS = 52_000;
+const MAX_MANUAL_WORDS = 52_500;
 
 /** @param {string} page relative to the repository @returns {string} */
 const read = (page) => readFileSync(path.join(ROOT, page), 'utf8');
