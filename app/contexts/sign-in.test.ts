@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -41,6 +41,7 @@ beforeEach(async () => {
   writeKubeconfig(at('config'), cluster, { exec: EXEC });
   writeScript(at('login'), issue('first'));
   vi.stubEnv('SHELL', '');
+  vi.stubEnv('KUBERC', 'off');
   return () => void vi.unstubAllEnvs();
 });
 
@@ -179,4 +180,63 @@ it('takes a token that was renewed in the kubeconfig, unless the context now nam
   expect(await outageOf(context)).toContain('have expired');
   writeKubeconfig(at('config'), cluster, { token: 'second' });
   expect(await outageOf(context)).toBeUndefined();
+});
+
+describe.skipIf(process.platform === 'win32')("the user's kuberc", () => {
+  const preference = (fields: string, version = 'v1beta1'): string =>
+    `apiVersion: kubectl.config.k8s.io/${version}\nkind: Preference\n${fields}\n`;
+  const allowing = (entries: string): string =>
+    preference(`credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [${entries}]`);
+  const DENY_ALL = preference('credentialPluginPolicy: DenyAll');
+  const NAMED = { KUBERC: 'HERE/.kube/kuberc' };
+
+  /** HERE stands for the test's folder. PATH has `unusable`, whose `login` is not executable, and then `bin`. */
+  it.each<[string, string, RegExp | 'runs', Record<string, string>?, string?]>([
+    ['DenyAll', DENY_ALL, /kuberc denies all/],
+    ['DenyAll with CRLF', DENY_ALL.replaceAll('\n', '\r\n'), /denies all/],
+    ['DenyAll after a damaged document', `a: [\n---\n${DENY_ALL}`, /denies all/],
+    ['DenyAll beside an unknown field', `${DENY_ALL}colour: red`, /denies all/],
+    ['DenyAll in a named file', DENY_ALL, /denies all/, { ...NAMED, HOME: 'HERE/bin' }],
+    ['DenyAll that KUBERC turns off', DENY_ALL, 'runs', { KUBERC: 'off' }],
+    ['DenyAll without the feature', DENY_ALL, 'runs', { KUBECTL_KUBERC: 'False' }],
+    ['DenyAll in v1alpha1', preference('credentialPluginPolicy: DenyAll', 'v1alpha1'), 'runs'],
+    ['DenyAll after another Preference', `${preference('')}---\n${DENY_ALL}`, 'runs'],
+    ['AllowAll', preference('credentialPluginPolicy: AllowAll'), 'runs'],
+    ['a listed name', allowing('{command: login}'), 'runs'],
+    ['a listed name in the earlier spelling', allowing('{name: login}'), 'runs'],
+    ['the listed path of a name', allowing('{command: HERE/bin/login}'), 'runs'],
+    ['the listed name of a path', allowing('{command: login}'), 'runs', {}, './bin/login'],
+    ['a listed name that leads elsewhere', allowing('{command: login}'), /does not allow it/, {}, './other/login'],
+    ['a listed file that would not run', allowing('{command: HERE/unusable/login}'), /does not allow it/],
+    ['another name', allowing('{command: other}'), /does not allow it/],
+    ['a command that is not found', allowing('{command: login}'), /does not allow it/, {}, 'missing'],
+    ['an empty allowlist', allowing(''), /needs a credentialPluginAllowlist/],
+    ['an empty entry', allowing('{command: login}, {}'), /entry 2 /],
+    ['an entry that is not normalized', allowing('{command: login}, {command: ./a}'), /entry 2 /],
+    ['an allowlist without its policy', preference('credentialPluginAllowlist: [{command: login}]'), /needs the/],
+    ['an unknown policy', preference('credentialPluginPolicy: denyall'), /denyall is unknown/],
+    ['a damaged file', 'a: [', 'runs'],
+    ['a damaged named file', 'a: [', /no valid Preference/, NAMED],
+    ['two commands in one entry', allowing('{command: login, name: a}'), /no valid Preference/, NAMED],
+    ['an empty named file', '', 'runs', NAMED],
+    ['a missing named file', '', /cannot be read/, { KUBERC: 'HERE/missing' }],
+  ])('decides as it does for kubectl: %s', async (_, kuberc, expected, own = {}, command = 'login') => {
+    const placed = (text: string): string => text.replaceAll('HERE', folder);
+    for (const name of ['bin/login', 'other/login']) writeScript(at(name), `: > "${at('ran')}"; ${issue('first')}`);
+    for (const name of ['.kube', 'unusable']) mkdirSync(at(name));
+    writeFileSync(at('unusable/login'), '');
+    writeFileSync(at('.kube/kuberc'), placed(kuberc));
+    writeKubeconfig(at('config'), cluster, { exec: { ...EXEC, command } });
+    const given = { HOME: 'HERE', PATH: 'HERE/unusable:HERE/bin', KUBERC: '', KUBECTL_KUBERC: '', ...own };
+    const variables = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, placed(value)]));
+
+    await kubectl({ ...variables, KUBECONFIG: at('config') }, 'get', '--raw', '/version');
+    expect(existsSync(at('ran')), 'by kubectl').toBe(expected === 'runs');
+    rmSync(at('ran'), { force: true });
+
+    for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+    if (expected === 'runs') await openContext();
+    else await expect(openContext()).rejects.toThrow(expected);
+    expect(existsSync(at('ran'))).toBe(expected === 'runs');
+  });
 });

@@ -3,6 +3,7 @@ import { OrreryError } from '../base/errors/index.ts';
 import { unlessAborted } from '../base/lifecycle/index.ts';
 import { withUsersNodeOptions } from '../base/programs/node-options.ts';
 import { runCredentialCommand, type IssuedCredential } from './credential-command.ts';
+import { requireAllowedPlugin } from './plugin-policy.ts';
 import { withRemoteLookup } from './proxy.ts';
 import { withShellVariables, type Environment } from './shell-environment.ts';
 import { execOf, type Exec } from './user-fields.ts';
@@ -111,6 +112,7 @@ export class SignIn {
       const onSilence = (): void => void (this.#isShellSilent = true);
       this.#environment ??= withShellVariables(withUsersNodeOptions(env), platform, signal, onSilence);
       const environment = await this.#environment;
+      requireAllowedPlugin(attempt.command, environment, platform);
       const isShellSilent = this.#isShellSilent;
       return await runCredentialCommand(exec, { environment, isShellSilent, platform, onOutput, signal });
     } catch (error) {
