@@ -4,6 +4,7 @@ import { chapterSchema } from '../contracts/lab/index.ts';
 import { drillViews, stepIds, withCalls } from './drills.ts';
 import { drawCalls } from './incident-draw.ts';
 import { progressForNextPlay, startOfNextPlay } from './play-again.ts';
+import { mergedProgress } from './progress/merged-progress.ts';
 import { emptyChapter, emptyStep } from './progress/progress.ts';
 
 const check = { id: 'well', component: { id: 'etcd', running: true } };
@@ -121,4 +122,17 @@ it('plays again with what was missed or not seen, and keeps the other steps', ()
   expect(startOfNextPlay(chapter, next)).toBe('shift-1');
   expect(startOfNextPlay(chapter, before)).toBeUndefined();
   expect(startOfNextPlay(chapter, { ...next, scored: undefined })).toBeUndefined();
+});
+
+it('keeps an imported point at Play again, until the incident is missed in a later play', () => {
+  const play = (hints: number) => ({
+    ...emptyChapter(),
+    steps: { 'shift-1': { ...done, hints }, 'shift-2': { ...done, hints: 1 } },
+    drawn: { shift: ['b1', 'a2'] },
+  });
+  const next = progressForNextPlay({ chapter, blocks: [] }, 'shift', mergedProgress(play(2), play(0)));
+  expect(next.scored).toEqual({ shift: ['b1'] });
+  const missedAgain = { ...next, steps: play(2).steps, drawn: play(2).drawn };
+  expect(progressForNextPlay({ chapter, blocks: [] }, 'shift', missedAgain).scored).toEqual({ shift: [] });
+  expect(mergedProgress(missedAgain, missedAgain)).toEqual(missedAgain);
 });

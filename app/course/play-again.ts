@@ -1,8 +1,9 @@
 // Play again gives one drill a new draw on a fresh cluster, and keeps the rest of the chapter's progress.
 import { OrreryError } from '../base/errors/index.ts';
 import type { Chapter } from '../contracts/lab/index.ts';
-import { incidentStepIds, playedIncidents, scores } from './drills.ts';
+import { incidentStepIds } from './drills.ts';
 import type { LoadedChapter } from './loader/loader.ts';
+import { lastingPoints } from './progress/merged-incidents.ts';
 import type { ChapterProgress } from './progress/progress.ts';
 
 export function progressForNextPlay(
@@ -12,11 +13,6 @@ export function progressForNextPlay(
 ): ChapterProgress {
   const drill = chapter.drills.find(({ id }) => id === drillId);
   if (!drill) throw new OrreryError('no-step', `Chapter ${chapter.id} has no incidents named ${drillId}.`);
-  const scored = new Set(progress.scored?.[drill.id]);
-  for (const played of playedIncidents(drill, progress)) {
-    if (scores(played)) scored.add(played.call.id);
-    else scored.delete(played.call.id);
-  }
   const reopened = incidentStepIds(drill);
   const place = blocks.findIndex((block) => block.type === 'drill' && block.drill === drill.id);
   return {
@@ -25,7 +21,8 @@ export function progressForNextPlay(
     vars: {},
     steps: Object.fromEntries(Object.entries(progress.steps).filter(([id]) => !reopened.includes(id))),
     drawn: { ...progress.drawn, [drill.id]: [] },
-    scored: { ...progress.scored, [drill.id]: [...scored] },
+    scored: { ...progress.scored, [drill.id]: lastingPoints(drill.id, progress) },
+    ...(progress.importedPoints && { importedPoints: { ...progress.importedPoints, [drill.id]: [] } }),
     position: Math.max(0, place),
   };
 }

@@ -21,14 +21,32 @@ export function hasUnmatchedIncident(drill: string, own: ChapterProgress, other:
   return !incidentsOf(drill, own).filter(isSolved).every(isMatched);
 }
 
-/** Lists under `scored` the points of `source` that `kept` does not have. */
+/** The points with which the next play begins. A miss in this play costs an earlier point, but not an imported one. */
+export function lastingPoints(drill: string, record: ChapterProgress): string[] {
+  const missed = incidentsOf(drill, record).flatMap((one) => (hasPoint(one) ? [] : one.id));
+  const lasts = (id: string): boolean => !missed.includes(id) || !!record.importedPoints?.[drill]?.includes(id);
+  return [...new Set(pointsOf(drill, record))].filter(lasts);
+}
+
+/** Gives `kept` the points of `source`, so that those which would outlast Play again there do so here. */
 export function withPointsOf(source: ChapterProgress, kept: ChapterProgress): ChapterProgress {
-  const scored = { ...kept.scored };
+  const withAll = withMissing('scored', pointsOf, source, kept);
+  return withMissing('importedPoints', lastingPoints, source, withAll);
+}
+
+/** Lists under `field` the incidents that `read` finds in `source` and not in `kept`. */
+function withMissing(
+  field: 'scored' | 'importedPoints',
+  read: typeof pointsOf,
+  source: ChapterProgress,
+  kept: ChapterProgress,
+): ChapterProgress {
+  const lists = { ...kept[field] };
   for (const drill of Object.keys({ ...source.drawn, ...source.scored })) {
-    const missing = pointsOf(drill, source).filter((id) => !pointsOf(drill, kept).includes(id));
-    if (missing.length > 0) scored[drill] = [...new Set([...(scored[drill] ?? []), ...missing])];
+    const missing = read(drill, source).filter((id) => !read(drill, kept).includes(id));
+    if (missing.length > 0) lists[drill] = [...new Set([...(lists[drill] ?? []), ...missing])];
   }
-  return Object.keys(scored).length > 0 ? { ...kept, scored } : kept;
+  return Object.keys(lists).length > 0 ? { ...kept, [field]: lists } : kept;
 }
 
 /** An incident that is still to be solved keeps the help that it had in `source`. */

@@ -8,6 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { playedIncidents, scores, stepIds } from '../drills.ts';
 import { builtInChapters } from '../loader/testing.ts';
 import { summaryOf } from '../run/views.ts';
+import { lastingPoints } from './merged-incidents.ts';
 import { mergedProgress } from './merged-progress.ts';
 import { emptyChapter, emptyStep, Progress, type ChapterProgress } from './progress.ts';
 import { releasedEditions } from './released-course.ts';
@@ -67,7 +68,10 @@ function pointsIn(progress: Progress) {
   const earlier = drills.flatMap(({ key, drill }) =>
     (progress.get(key).scored?.[drill.id] ?? []).map((id) => `${key}/${id}`),
   );
-  return { shown, all: [...shown, ...earlier] };
+  const lasting = drills.flatMap(({ key, drill }) =>
+    lastingPoints(drill.id, progress.get(key)).map((id) => `${key}/${id}`),
+  );
+  return { shown, all: [...shown, ...earlier], lasting };
 }
 
 /** The saved cluster has the names and the incidents of `had`, unless it is told that an incident was replaced. */
@@ -144,6 +148,9 @@ function expectImportToLoseNothing(own: string, exported: string) {
   const shownElsewhere = shown(elsewhere);
   expect(pointsAfter.shown).toEqual(expect.arrayContaining(pointsBefore.shown));
   expect(pointsAfter.all).toEqual(expect.arrayContaining([...pointsBefore.all, ...pointsIn(elsewhere).all]));
+  expect(pointsAfter.lasting).toEqual(
+    expect.arrayContaining([...pointsBefore.lasting, ...pointsIn(elsewhere).lasting]),
+  );
   for (const [index, { id, stepsDone, isFinished }] of shownAfter.entries()) {
     expect(stepsDone, id).toBeGreaterThanOrEqual(shownBefore[index]!.stepsDone);
     if (shownBefore[index]!.isFinished || shownElsewhere[index]!.isFinished) expect(isFinished, id).toBe(true);

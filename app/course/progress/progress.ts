@@ -34,6 +34,8 @@ const chapterProgress = z.object({
   position: z.number().optional(),
   /** By drill, from the first Play again or import on: the incidents that scored in another play than this one. */
   scored: z.record(z.string(), z.array(z.string())).optional(),
+  /** By drill: those of `scored` that are in this play's draw, and whose point an import brought. */
+  importedPoints: z.record(z.string(), z.array(z.string())).optional(),
   /** The calls that each drill drew, in order. */
   drawn: z.record(z.string(), z.array(z.string())).default({}),
   /** The steps that hold another incident than the saved cluster knows of, until the chapter is next opened. */
