@@ -124,6 +124,15 @@ describe('cluster DNS', () => {
     );
   });
 
+  it('has no record for an ExternalName that is an IP address', async () => {
+    const spec = { type: 'ExternalName' as const, externalName: '10.96.7.7' };
+    await client.create(services, 'default', { metadata: { name: 'bare' }, spec }, []);
+    await cluster.clock.advance(1_000);
+    const answer = await exec(['nslookup', 'bare.default.svc.cluster.local']);
+    expect(answer).toContain("can't find bare.default.svc.cluster.local: NXDOMAIN");
+    expect(answer).not.toContain('canonical name');
+  });
+
   it('serves the search list of every program, and wget says what it cannot find', async () => {
     for (const name of ['web:8080', 'web.default:8080', 'docs:8080', 'db-0.db', 'web.default.svc.cluster.local.:8080'])
       expect(await exec(['sh', '-c', `wget -qO- http://${name} | grep -c Welcome`]), name).toBe('2\n');

@@ -1,6 +1,7 @@
 import type { Answer } from 'dns-packet';
 import type { EndpointSlice, Namespace, Pod, Service, Stored } from '../../../../contracts/k8s/index.ts';
 import type { Informer } from '../../../client/informer.ts';
+import { isAddress } from '../../../network/network.ts';
 import type { DnsQuestion } from '../plugin.ts';
 
 export type PodMode = 'disabled' | 'insecure' | 'verified';
@@ -92,8 +93,9 @@ export class ClusterRecords {
   #service(question: DnsQuestion, service: Stored<Service>, zone: string, rest: readonly string[]): Found | undefined {
     const { spec = {}, metadata } = service;
     const own = `${metadata.name}.${metadata.namespace}.svc.${zone}`;
+    // CoreDNS has no record for an ExternalName that is an IP address.
     if (spec.type === 'ExternalName')
-      return rest.length > 0
+      return rest.length > 0 || isAddress(spec.externalName!)
         ? undefined
         : { answers: [{ type: 'CNAME', name: question.name, ttl: this.#ttl, data: spec.externalName! }] };
     const isHeadless = spec.clusterIP === 'None' || !spec.clusterIP;
