@@ -30,6 +30,13 @@ it.each([
      curl -sSk --tlsv1.3 https://localhost; curl -sSk --tls-max 1.2 https://localhost`,
     /secure.*curl: \(35\) .*alert protocol version/s,
   ],
+  [
+    'nginx',
+    'mkdir /etc/nginx/conf.d/a.conf; nginx',
+    /\nnginx: \[crit\] pread\(\) "\/etc\/nginx\/conf.d\/a.conf" failed \(21: Is a directory\)\n$/,
+  ],
+  ['nginx', 'nginx -t -c /etc', /\[crit\] pread\(\) "\/etc" failed \(21: /],
+  ['nginx', 'cd /etc/nginx; rm mime.types; mkdir mime.types; nginx -t', /mime.types" failed \(21: /],
   ['nginx', 'nginx -t -c conf.d/default.conf', /"server" directive is not allowed here/],
   ['nginx', 'echo "http {}" > /a; nginx -t -c /a', /no "events" section/],
   ['python', `python -m http.server 81 --bind 127.0.0.1 & ${reach(81)}`, /reached 0 7/],

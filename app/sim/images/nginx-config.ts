@@ -14,11 +14,23 @@ export interface Directive {
   readonly line: number;
 }
 
-/** The configuration makes no sense; the message is nginx's, after `[emerg] `. */
-export class ConfigurationError extends Error {}
+/** The configuration makes no sense; the message is nginx's, after its level. */
+export class ConfigurationError extends Error {
+  readonly level: 'emerg' | 'crit' = 'emerg';
+}
+
+/** A directory can be opened, so only reading it fails. models ngx_read_file */
+class DirectoryError extends ConfigurationError {
+  override readonly level = 'crit';
+
+  constructor(path: string) {
+    super(`pread() "${path}" failed (21: Is a directory)`);
+  }
+}
 
 /** Reads a configuration file and all that it includes. */
 export function readConfiguration(files: FileSystem, path: string): Directive[] {
+  if (files.isDirectory(path)) throw new DirectoryError(path);
   if (!files.isFile(path)) throw new ConfigurationError(`open() "${path}" failed (2: No such file or directory)`);
   const parser = new ConfigurationParser(files, path, files.readText(path));
   return parser.block(false);
@@ -91,9 +103,9 @@ class ConfigurationParser {
     if (name !== 'include') return [{ name, args, file: this.#path, line }];
     const pattern = args[0]!.startsWith('/') ? args[0]! : `/etc/nginx/${args[0]}`;
     const found = /[*?[]/.test(pattern) ? globFiles(pattern, this.#files, '/') : [pattern];
-    const missing = found.find((path) => !this.#files.isFile(path));
+    const missing = found.find((path) => !this.#files.isFile(path) && !this.#files.isDirectory(path));
     if (missing !== undefined) throw this.#error(`open() "${missing}" failed (2: No such file or directory)`, line);
-    if (pattern.endsWith('mime.types')) return [];
+    if (pattern.endsWith('mime.types') && !this.#files.isDirectory(pattern)) return [];
     return found.flatMap((path) => readConfiguration(this.#files, path));
   }
 
@@ -101,6 +113,9 @@ class ConfigurationParser {
     return new ConfigurationError(`${message} in ${this.#path}:${line}`);
   }
 }
+
+/** The directives of the `http` block that its servers obey. */
+const INHERITED = 'root index add_header ssl_protocols ssl_certificate proxy_http_version proxy_set_header'.split(' ');
 
 export interface Location {
   readonly modifier: '' | '=' | '~' | '~*' | '^~';
@@ -129,12 +144,7 @@ export function serversOf(configuration: readonly Directive[]): Server[] {
         upstreams,
         listens: listensOf(block),
         names: block.filter(({ name }) => name === 'server_name').flatMap(({ args }) => args),
-        directives: [
-          ...http.filter(({ name }) =>
-            ['root', 'index', 'add_header', 'ssl_protocols', 'proxy_http_version', 'proxy_set_header'].includes(name),
-          ),
-          ...block,
-        ],
+        directives: [...http.filter(({ name }) => INHERITED.includes(name)), ...block],
         locations: block
           .filter(({ name }) => name === 'location')
           .map((directive): Location =>

@@ -11,7 +11,9 @@ import { ENTRYPOINT_SCRIPTS, nginxEntrypoint } from './nginx-entrypoint.ts';
 import { checkConfiguration } from './nginx-checks.ts';
 import { ANY_ADDRESS, socketsFor } from './nginx-listen.ts';
 import { flag } from './until-told.ts';
-import { tlsVersionsOn } from './nginx-tls.ts';
+import { certificatesOn, tlsVersionsOn } from './nginx-tls.ts';
+import { userChange, workerUserOf, type WorkerUser } from './nginx-user.ts';
+import type { Connection } from '../machinery/streams.ts';
 import { respond } from './nginx-respond.ts';
 import { reportNotSimulated } from '../linux/processes/not-simulated.ts';
 import { ignoredDirectives } from './nginx-directives.ts';
@@ -80,8 +82,8 @@ const ROOT = '/usr/share/nginx/html';
 const CONF = '/etc/nginx/nginx.conf';
 /** From a worker's last word to its end. */
 const WORKER_END_MS = 60;
-/** The user `nginx`, as whom the workers run. */
-const NGINX_USER = 101;
+/** A worker that ends with it is not replaced. */
+const FATAL_CODE = 2;
 
 const PID_FILE = '/run/nginx.pid';
 const CACHE = '/var/cache/nginx';
@@ -93,14 +95,14 @@ const ERRORS: Readonly<Record<string, string>> = {
 };
 
 /** Makes the folders for bodies on their way, which are the workers'. @returns what went wrong. models ngx_create_paths */
-function preparePaths({ world: { files, user } }: Process): string | undefined {
+function preparePaths({ world: { files, user } }: Process, { id }: WorkerUser): string | undefined {
   for (const name of ['client', 'proxy', 'fastcgi', 'uwsgi', 'scgi']) {
     const path = `${CACHE}/${name}_temp`;
     let call = `mkdir() "${path}"`;
     try {
       if (!files.exists(path)) files.makeDirectory(path, 0o700);
-      call = `chown("${path}", ${NGINX_USER})`;
-      if (user.uid === 0 && files.stat(path).uid !== NGINX_USER) files.changeOwner(path, NGINX_USER, undefined);
+      call = `chown("${path}", ${id})`;
+      if (user.uid === 0 && files.stat(path).uid !== id) files.changeOwner(path, id, undefined);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       return `${call} failed (${ERRORS[error.code] ?? error.message})`;
@@ -204,9 +206,8 @@ function loaded(process: Process, prefix: string): Server[] | undefined {
     return serversOf(configuration);
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;
-    process.error(
-      `${slashDate(process.world.clock.now())} [emerg] ${process.pid}#${process.pid}: ${error.message}\n${prefix === '' ? '' : `${prefix}[emerg] ${error.message}\n`}`,
-    );
+    log(process, error.level, error.message);
+    if (prefix !== '') process.error(`${prefix}[${error.level}] ${error.message}\n`);
     return undefined;
   }
 }
@@ -219,18 +220,30 @@ function compilerOf({ world }: Process): string {
   return world.image.userland === 'busybox' ? 'gcc 14.2.0 (Alpine 14.2.0)' : 'gcc 12.2.0 (Debian 12.2.0-14+deb12u1)';
 }
 
-function notice(process: Process, text: string): void {
-  process.error(`${slashDate(process.world.clock.now())} [notice] ${process.pid}#${process.pid}: ${text}\n`);
+function log(process: Process, level: 'notice' | 'alert' | 'crit' | 'emerg', text: string): void {
+  process.error(`${slashDate(process.world.clock.now())} [${level}] ${process.pid}#${process.pid}: ${text}\n`);
+}
+
+const notice = (process: Process, text: string): void => log(process, 'notice', text);
+
+/** The master's socket takes a connection even if no worker is left, and the client waits until it gives up. */
+async function leaveUnanswered(connection: Connection): Promise<void> {
+  while (await connection.input.read());
+  connection.close();
 }
 
 /** Listens where the configuration says, and again where a new one says. */
 class Listeners {
   readonly #process: Process;
   readonly #open = new Map<string, { close(): void }>();
+  readonly #hasWorkers: () => boolean;
+  /** By port. A certificate that changes on disk takes effect at the next reload. */
+  readonly #certificates = new Map<number, readonly string[]>();
   servers: readonly Server[];
 
-  constructor(process: Process, servers: readonly Server[]) {
+  constructor(process: Process, servers: readonly Server[], hasWorkers: () => boolean) {
     this.#process = process;
+    this.#hasWorkers = hasWorkers;
     this.servers = servers;
   }
 
@@ -244,30 +257,26 @@ class Listeners {
       this.#open.delete(socket);
     }
     for (const [socket, { address, port, isTls }] of wanted) {
+      if (isTls) this.#certificates.set(port, certificatesOn(port, servers, this.#process.world.files));
       if (this.#open.has(socket)) continue;
-      this.#open.set(
-        socket,
-        this.#process.world.network.listen(
-          { address, port, process: 'nginx' },
-          (connection) =>
-            void serveHttp(
-              connection,
-              (request) =>
-                respond(
-                  this.#process,
-                  this.servers.filter(({ listens }) => listens.some((listen) => listen.port === port)),
-                  request,
-                  connection,
-                ),
-              {
-                process: this.#process,
-                milliseconds: 0.2,
-                ...(isTls && { tls: true, tlsVersions: tlsVersionsOn(port, this.servers) }),
-              },
-            ),
-        ),
-      );
+      const accept = (connection: Connection): void =>
+        void (this.#hasWorkers() ? this.#serve(connection, port, isTls) : leaveUnanswered(connection));
+      this.#open.set(socket, this.#process.world.network.listen({ address, port, process: 'nginx' }, accept));
     }
+  }
+
+  #serve(connection: Connection, port: number, isTls: boolean): Promise<void> {
+    const process = this.#process;
+    const onPort = (): Server[] => this.servers.filter(({ listens }) => listens.some((one) => one.port === port));
+    return serveHttp(connection, (request) => respond(process, onPort(), request, connection), {
+      process,
+      milliseconds: 0.2,
+      ...(isTls && {
+        tls: true,
+        tlsVersions: tlsVersionsOn(port, this.servers),
+        certificates: this.#certificates.get(port),
+      }),
+    });
   }
 
   close(): void {
@@ -285,17 +294,25 @@ class Workers {
 
   constructor(master: Process) {
     this.#master = master;
-    master.world.pids.skip(SCRIPT_PROCESSES);
   }
 
-  start(): void {
+  get areRunning(): boolean {
+    return this.#workers.some(({ ended }) => !ended);
+  }
+
+  start(user: WorkerUser): void {
+    this.#master.world.pids.skip(SCRIPT_PROCESSES);
+    this.#spawnAll(user);
+  }
+
+  #spawnAll(user: WorkerUser): void {
     notice(this.#master, 'start worker processes');
-    this.#workers = Array.from({ length: this.#master.world.machine.cpus }, () => this.#spawn());
+    this.#workers = Array.from({ length: this.#master.world.machine.cpus }, () => this.#spawn(user));
   }
 
-  #spawn(): Process {
+  #spawn(wanted: WorkerUser): Process {
     const { world, stdin, stdout, stderr } = this.#master;
-    const user = world.user.uid === 0 ? { uid: NGINX_USER, gid: NGINX_USER, groups: [NGINX_USER] } : world.user;
+    const user = world.user.uid === 0 ? { uid: wanted.id, gid: wanted.id, groups: [wanted.id] } : world.user;
     const worker = new Process({ ...world, user }, ['nginx:', 'worker', 'process'], {
       env: {},
       cwd: '/',
@@ -305,25 +322,31 @@ class Workers {
       parent: this.#master,
     });
     notice(this.#master, `start worker process ${worker.pid}`);
-    void worker.exited.then((code) => this.#lost(worker, code));
+    void worker.exited.then((code) => this.#lost(worker, code, wanted));
+    const { errors, isFatal } = userChange(this.#master, wanted);
+    for (const text of errors) log(worker, 'emerg', text);
+    if (isFatal) worker.end(FATAL_CODE);
     return worker;
   }
 
-  /** Whoever ends without being told so is replaced. */
-  #lost(worker: Process, code: number): void {
+  /** Whoever ends without being told so is replaced, unless it could not start. */
+  #lost(worker: Process, code: number, user: WorkerUser): void {
     if (!this.#workers.includes(worker) || this.#master.ended) return;
     notice(this.#master, `signal 17 (SIGCHLD) received from ${worker.pid}`);
     notice(
       this.#master,
       `worker process ${worker.pid} exited ${code > 128 ? `on signal ${code - 128}` : `with code ${code}`}`,
     );
-    this.#workers = this.#workers.map((one) => (one === worker ? this.#spawn() : one));
+    if (code === FATAL_CODE)
+      log(this.#master, 'alert', `worker process ${worker.pid} exited with fatal code ${code} and cannot be respawned`);
+    const successors = code === FATAL_CODE ? [] : [this.#spawn(user)];
+    this.#workers = this.#workers.flatMap((one) => (one === worker ? successors : one));
   }
 
   /** New ones answer before the old ones go. */
-  replace(): void {
+  replace(user: WorkerUser): void {
     const old = this.#workers;
-    this.start();
+    this.#spawnAll(user);
     void this.#end(old, true).catch(() => {});
   }
 
@@ -402,9 +425,11 @@ async function nginxServer(process: Process): Promise<number> {
       'warn',
       'the "user" directive makes sense only if the master process runs with super-user privileges, ignored in /etc/nginx/nginx.conf:2',
     );
-  const noPaths = preparePaths(process);
+  const workerUser = (): WorkerUser => workerUserOf(readConfiguration(process.world.files, configurationFile(process)));
+  const noPaths = preparePaths(process, workerUser());
   if (noPaths !== undefined) return (complain(process, 'emerg', noPaths), 1);
-  const listeners = new Listeners(process, servers);
+  const workers = new Workers(process);
+  const listeners = new Listeners(process, servers, () => workers.areRunning);
   process.settle(3.4, 0.02);
   if (!(await bind(process, listeners, servers))) return 1;
   const noPidFile = writePidFile(process);
@@ -421,8 +446,7 @@ async function nginxServer(process: Process): Promise<number> {
     'getrlimit(RLIMIT_NOFILE): 1048576:1048576',
   ])
     notice(process, text);
-  const workers = new Workers(process);
-  workers.start();
+  workers.start(workerUser());
   const quit = (signal: string, number: number): void => {
     notice(process, `signal ${number} (${signal}) received, ${signal === 'SIGQUIT' ? 'shutting down' : 'exiting'}`);
     listeners.close();
@@ -444,7 +468,7 @@ async function nginxServer(process: Process): Promise<number> {
     if (!next) return;
     listeners.update(next);
     notice(process, 'using the "epoll" event method');
-    workers.replace();
+    workers.replace(workerUser());
   });
   await process.exited;
   listeners.close();

@@ -50,6 +50,8 @@ export function isSignedBy(certificate: string, authorities: string): boolean {
   return shown !== undefined && certificatesIn(authorities).some(({ publicKey }) => shown.verify(publicKey));
 }
 
+export const isSelfSigned = (certificate: X509Certificate): boolean => certificate.verify(certificate.publicKey);
+
 /** Whether the private key belongs to the first certificate. Both are PEM. */
 export function isKeyOf(certificate: string, key: string): boolean {
   try {
@@ -124,17 +126,25 @@ export async function acceptTls(
   return client;
 }
 
+/** The one for that host, or else the server's default. Undefined if the server's certificate is not simulated. */
+export function certificateFor(
+  { certificate, alternatives = [] }: ServerIdentity,
+  host: string,
+): X509Certificate | undefined {
+  if (certificate === '') return undefined;
+  const offered = [certificate, ...alternatives].map((pem) => new X509Certificate(pem));
+  return offered.find((one) => one.checkHost(host)) ?? offered[0];
+}
+
 /** Is the certificate signed by one of these authorities, still valid, and for that host? @param authorities PEM, one after the other */
 export function verifyServer(
-  { certificate, alternatives = [] }: ServerIdentity,
+  identity: ServerIdentity,
   host: string,
   authorities: string,
   now: number,
 ): 'trusted' | 'expired' | 'unknown-issuer' | 'other-name' {
-  if (certificate === '') return 'unknown-issuer';
-  const offered = [certificate, ...alternatives].map((pem) => new X509Certificate(pem));
-  const shown = offered.find((one) => one.checkHost(host)) ?? offered[0]!;
-  if (!isSignedBy(shown.toString(), authorities)) return 'unknown-issuer';
+  const shown = certificateFor(identity, host);
+  if (!shown || !isSignedBy(shown.toString(), authorities)) return 'unknown-issuer';
   if (expiryOf(shown) < now) return 'expired';
   return (isAddress(host) ? shown.checkIP(host) : shown.checkHost(host)) === undefined ? 'other-name' : 'trusted';
 }

@@ -58,6 +58,8 @@ export interface Work {
   readonly tls?: true;
   /** Such as `1.3`; any if absent. */
   readonly tlsVersions?: readonly string[] | undefined;
+  /** PEM, the default first. Without any, the server's certificate is not simulated. */
+  readonly certificates?: readonly string[] | undefined;
 }
 
 /** Reads what comes first and settles whether the connection is encrypted. Undefined: the two do not understand each other. */
@@ -76,7 +78,8 @@ async function openHttp(connection: Connection, work?: Work): Promise<string | u
     return undefined;
   }
   if (!tls) return binary(first);
-  connection.output.write(serverHello({ certificate: '', protocol: 'http/1.1', versions: work.tlsVersions }));
+  const [certificate = '', ...alternatives] = work.certificates ?? [];
+  connection.output.write(serverHello({ certificate, alternatives, protocol: 'http/1.1', versions: work.tlsVersions }));
   return binary(readHello(first).rest);
 }
 

@@ -1,10 +1,13 @@
+import type { X509Certificate } from 'node:crypto';
 import type { Process } from '../../../linux/processes/process.ts';
 import type { Url } from '../../../machinery/network/http-client.ts';
 import type { Connection } from '../../../machinery/streams.ts';
 import {
+  certificateFor,
   certificatesIn,
   helloWith,
   isKeyOf,
+  isSelfSigned,
   startTls,
   TlsAlert,
   UNKNOWN_CA,
@@ -14,6 +17,7 @@ import {
 import { CIPHER_SUITES, openSslName } from '../../../settings/tls-settings.ts';
 import { resolvePath } from '../input.ts';
 import type { Options } from '../options.ts';
+import { certificateLines } from './curl-certificate.ts';
 import { CurlError } from './curl-request.ts';
 
 const VERSIONS = ['1.0', '1.1', '1.2', '1.3'];
@@ -23,6 +27,8 @@ const BUNDLE = '/etc/ssl/certs/ca-certificates.crt';
 const OPENSSL = 'OpenSSL/3.0.20';
 /** Words of OpenSSL's cipher lists that stand for many ciphers. */
 const CIPHER_GROUP = /^(ALL|DEFAULT|HIGH)\b/;
+
+type Verdict = ReturnType<typeof verifyServer>;
 
 /** Each sets curl's lowest version. */
 export const TLS_VERSION_FLAGS = ['tlsv1', ...VERSIONS.map((version) => `tlsv${version}`)];
@@ -47,7 +53,14 @@ export async function secure(
   if (!version) throw new CurlError(35, `${OPENSSL}: error:0A00042E:SSL routines::tlsv1 alert protocol version`);
   if (version === '1.2' && identity.ciphers && !identity.ciphers.some((cipher) => ciphers?.includes(cipher) ?? true))
     throw new CurlError(35, `${OPENSSL}: error:0A000410:SSL routines::sslv3 alert handshake failure`);
-  if (!given.flags.has('k')) verify(process, given, host, identity);
+  const found = given.flags.has('k') ? 'insecure' : verify(process, given, host, identity);
+  const certificate = certificateFor(identity, host);
+  // These two end the handshake before curl shows anything.
+  if (given.flags.has('v') && found !== 'unknown-issuer' && found !== 'expired') {
+    const lines = certificateLines(certificate, host, found);
+    process.error(`* SSL connection using TLSv${version}\n${lines.join('\n')}\n`);
+  }
+  if (found !== 'trusted' && found !== 'insecure') throw notVerified(found, host, certificate);
   return identity.protocol;
 }
 
@@ -92,18 +105,21 @@ function sharedVersion(given: Options, accepted: readonly string[] = USABLE): st
   return USABLE.findLast((version) => version >= lowest && version <= highest && accepted.includes(version));
 }
 
-function verify(process: Process, given: Options, host: string, identity: ServerIdentity): void {
+function verify(process: Process, given: Options, host: string, identity: ServerIdentity): Verdict {
   const chosen = given.value('cacert');
   const authorities = readIfThere(process, chosen ?? BUNDLE);
   if (chosen && authorities === undefined) throw new CurlError(77, `error setting certificate file: ${chosen}`);
-  const found = verifyServer(identity, host, authorities ?? '', process.world.clock.now());
-  if (found === 'trusted') return;
+  return verifyServer(identity, host, authorities ?? '', process.world.clock.now());
+}
+
+function notVerified(found: Exclude<Verdict, 'trusted'>, host: string, certificate?: X509Certificate): CurlError {
+  const isOwnIssuer = certificate !== undefined && isSelfSigned(certificate);
   const problem = {
     'other-name': `SSL: no alternative certificate subject name matches target host name '${host}'`,
-    'unknown-issuer': 'SSL certificate problem: unable to get local issuer certificate',
+    'unknown-issuer': `SSL certificate problem: ${isOwnIssuer ? 'self-signed certificate' : 'unable to get local issuer certificate'}`,
     expired: 'SSL certificate problem: certificate has expired',
   }[found];
-  throw new CurlError(
+  return new CurlError(
     60,
     `${problem}\nMore details here: https://curl.se/docs/sslcerts.html\n\ncurl failed to verify the legitimacy of the server and therefore could not\nestablish a secure connection to it. To learn more about this situation and\nhow to fix it, please visit the web page mentioned above.`,
   );
