@@ -30,7 +30,9 @@ import {
 
 const SIX = ['a', 'b', 'c', 'd', 'e', 'f'];
 const appOn = (hosts: readonly string[], name = 'web'): Pod[] => daemons(name, hosts, { namespace: 'default' });
-const WITH_OWN_CLOUD = withObjects(managed(), { pods: daemons('cloud-controller-manager', ['a']) });
+const withCloudOn = (hosts: readonly string[], facts: Facts): Facts =>
+  withObjects(facts, { pods: daemons('cloud-controller-manager', hosts) });
+const WITH_OWN_CLOUD = withCloudOn(['a'], managed());
 const rowsOf = <T>(objects: readonly T[], status: string): Map<string, TableRow<T>> =>
   new Map(objects.map((object, index) => [`${index}`, { object, cells: { Status: status } }]));
 
@@ -46,6 +48,8 @@ it.each<[string, string, Facts]>([
   ['frame/control-plane', 'Control plane outside your nodes', managed()],
   ['frame/control-plane', 'Control plane mostly outside', WITH_OWN_CLOUD],
   ['cloud-controller-manager', 'cloud-controller-manager in a Pod on your nodes', WITH_OWN_CLOUD],
+  ['cloud-controller-manager', 'cloud in Pods on 3 nodes', withCloudOn(['s1', 's2', 's3'], OPENSHIFT)],
+  ['cloud-controller-manager', 'cloud-controller-manager in a Pod', withCloudOn(['a'], KUBEADM)],
   ['kube-scheduler', 'kube-scheduler no status, has placed Pods', WITHOUT_ELECTIONS],
   ['kube-proxy/a', 'SDN', OPENSHIFT],
   ['kube-apiserver', 'API endpoint 3 of 3 API servers ready', OPENSHIFT],
@@ -136,6 +140,12 @@ it('puts no control plane into the nodes that a virtual cluster lists of its hos
   expect(scene.links.map(({ id }) => id)).toContain('etcd kube-apiserver');
   expect(JSON.stringify(cluster.architecture)).not.toContain('probably');
   expect(legibilityProblems(scene)).toEqual([]);
+});
+
+it('says where a cloud controller runs, also on a low map', () => {
+  const cluster = snapshotOf(withCloudOn(SERVERS, OPENSHIFT));
+  const scene = sceneOf(cluster, { overlays: ['components'], size: { width: 895, height: 280 } });
+  expect(wordsOf(itemIn(scene, 'cloud-controller-manager'))).toMatch(/in Pods/);
 });
 
 it('does not call the database of a context empty', () => {

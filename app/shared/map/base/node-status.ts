@@ -20,6 +20,8 @@ const ROLES = {
 export interface NodeStatus extends Caption {
   /** All that there is to say, whatever fits. */
   readonly facts: readonly string[];
+  /** The part that tells what is wrong, without labels, taints and addresses. */
+  readonly trouble: string;
 }
 
 export function statusOf(node: DrawnNode, sheet: Sheet): NodeStatus {
@@ -36,11 +38,12 @@ export function statusOf(node: DrawnNode, sheet: Sheet): NodeStatus {
   const all = [...(saysReady ? ['Ready'] : troubles), ...marks, ...addresses.flatMap((text) => text ?? [])];
   // No one of several control plane nodes is the one that decides.
   const role = sheet.layout.nodes.get(name)?.instances ? ['Node'] : ROLES[node.role];
-  if (all.length === 0) return { wordings: role, tone: 'muted', facts: [] };
+  if (all.length === 0) return { wordings: role, tone: 'muted', facts: [], trouble: '' };
   const joined = all.map((_, dropped) => all.slice(0, all.length - dropped).join(' · '));
   const wordings = [...joined, ...shorterCauses, ...reported];
-  if (fault || (!node.ready && !node.isUnlisted)) return { wordings, tone: 'bad', facts: all };
-  return { wordings, tone: troubles.length > 0 ? 'warn' : 'ink', facts: all };
+  const said = { wordings, facts: all, trouble: troubles.join(' · ') };
+  if (fault || (!node.ready && !node.isUnlisted)) return { ...said, tone: 'bad' };
+  return { ...said, tone: troubles.length > 0 ? 'warn' : 'ink' };
 }
 
 /** What is wrong with the machine itself, whether or not Kubernetes has noticed. */

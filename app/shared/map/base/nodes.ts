@@ -95,13 +95,15 @@ function drawNode({ node, box, power, form }: PlacedNode, status: NodeStatus, is
 }
 
 /** One quiet chip stands for them. It comes with the components, unless one of them fails. */
-function drawSystemPods(node: string, pods: readonly DrawnPod[], status: Caption, sheet: Sheet): void {
+function drawSystemPods(node: string, pods: readonly DrawnPod[], status: NodeStatus, sheet: Sheet): void {
   const { type, input } = sheet;
   const failing = pods.filter(({ health }) => health === 'failed').length;
   const comesWithKubelet = sheet.items.has(`kubelet/${node}`) && !isPlainMap(input);
   if (pods.length === 0 || !(failing > 0 || input.scope.showSystem || comesWithKubelet)) return;
   const label = `${pods.length} system ${pods.length === 1 ? 'Pod' : 'Pods'}${failing > 0 ? `, ${failing} failing` : ''}`;
-  const forStatus = status.tone === 'muted' ? 0 : type.width(quiet(status.wordings[0]!));
+  // On Orrery's own clusters, the labels are the learner's, and matter more than healthy system Pods.
+  const comesBeforeLabels = failing > 0 || input.cluster.provider === 'context' || status.tone === 'muted';
+  const forStatus = type.width(quiet(comesBeforeLabels ? status.trouble : status.wordings[0]!));
   const caption: Caption =
     failing > 0
       ? { wordings: [label, `${failing} failing`], tone: 'bad' }

@@ -18,13 +18,15 @@ export function stateAsRead(
   id: string,
   reading: ComponentReading,
   architecture: Architecture | undefined,
+  isReplicated: boolean,
 ): ComponentState {
   const { name, place, state, brief, program, nodes, isNormal } = reading;
   if (place === 'absent')
     return { presence: 'absent', spoken: 'none in this cluster', captions: ['none in this cluster', 'none'] };
   const container = place === 'node' && program ? `in ${program}` : undefined;
+  const isApart = isDrawnApart(id, reading, architecture, isReplicated);
   const whereabouts = {
-    pod: undefined,
+    pod: isApart ? placeInBrief(reading) : undefined,
     node: container,
     outside: 'outside your nodes',
     replaced: `replaced by ${program}`,
@@ -39,8 +41,27 @@ export function stateAsRead(
   // The frame around it says that the control plane is outside the nodes.
   if (nodes && readingOf(API_SERVER, architecture)?.place === 'outside')
     return { ...common, presence, captions: [place === 'pod' ? 'in a Pod on your nodes' : 'on your nodes'] };
+  if (isApart)
+    return {
+      ...common,
+      presence,
+      isApart,
+      captions: [placeInBrief(reading), nodes!.length > 1 ? 'in Pods' : 'in a Pod'],
+    };
   if (isNormal && place === 'unknown') return { ...common, presence, captions: [`no status, ${brief}`, brief] };
   return { ...common, presence, captions: container ? [`${container}, ${brief}`, container] : [brief] };
+}
+
+/** A scheduler or controller manager in Pods is drawn once, beside the API server, wherever those Pods are. */
+function isDrawnApart(
+  id: string,
+  { place, nodes = [] }: ComponentReading,
+  architecture: Architecture | undefined,
+  isReplicated: boolean,
+): boolean {
+  if (place !== 'pod' || nodes.length === 0 || !/(scheduler|manager)$/.test(id) || id.includes('/')) return false;
+  const servers = readingOf(API_SERVER, architecture)?.nodes ?? [];
+  return isReplicated || nodes.some((node) => !servers.includes(node));
 }
 
 function titlesOf(id: string, reading: ComponentReading): Pick<ComponentState, 'title' | 'shortTitle'> {

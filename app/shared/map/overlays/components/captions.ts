@@ -13,6 +13,8 @@ export interface ComponentState {
 
   /** It serves those whom it should refuse. */
   readonly isOpen?: boolean;
+  /** It is drawn apart from the nodes that run it, so its caption is worth a shorter name. */
+  readonly isApart?: boolean;
   /** In place of the title of its kind. */
   readonly title?: string;
   readonly shortTitle?: string;

@@ -120,7 +120,7 @@ export function stateOf(id: string, { input, layout, contents }: Sheet): Compone
     return { presence: 'stopped', spoken: 'hangs, although its Pod is Running', captions: ['hangs'] };
   const reading = readingOf(id, cluster.architecture);
   const state = reading
-    ? stateAsRead(id, reading, cluster.architecture)
+    ? stateAsRead(id, reading, cluster.architecture, layout.isReplicated)
     : componentState(id, new Map(cluster.parts.map((part) => [part.id, part])), cluster.provider);
   // kind cannot ask the components of a machine without power.
   if (!STATES[state.presence] && nodeOfAgent(id) && contents.off.has(nodeOfAgent(id)))
@@ -135,7 +135,7 @@ export function stateOf(id: string, { input, layout, contents }: Sheet): Compone
     return { ...state, captions: [], ...(isActing && { title: frame.actor }) };
   }
   // It counts the load balancers of Services, which would be taken for that of the API servers.
-  if (layout.isReplicated && id === 'cloud-controller-manager') return { ...state, captions: [] };
+  if (layout.isReplicated && !reading && id === 'cloud-controller-manager') return { ...state, captions: [] };
   return id === SCHEDULER && layout.tray.count > 0 ? { ...state, captions: [`${layout.tray.count} waiting`] } : state;
 }
 
@@ -146,11 +146,11 @@ function captionOf({ presence, isOpen, captions }: ComponentState): Caption {
   };
 }
 
-/** Its name and caption in one line. Only trouble is worth a shorter name. */
+/** Its name and caption in one line. Only trouble or its place is worth a shorter name. */
 function titlesOf(id: string, state: ComponentState, styled: typeof strong): Words[][] {
   const { wordings, tone } = captionOf(state);
   const full = styled(state.title ?? partInfo(id).title, STATES[state.presence] ? 'muted' : 'hue');
   const short = { ...full, text: state.shortTitle ?? shortTitle(id) };
-  const titles = state.presence !== 'running' || state.isOpen ? [full, short] : [full];
+  const titles = state.presence !== 'running' || state.isOpen || state.isApart ? [full, short] : [full];
   return [...titles.flatMap((title) => wordings.map((text) => [title, quiet(text, tone)])), [full], [short]];
 }
