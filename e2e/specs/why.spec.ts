@@ -59,3 +59,16 @@ test('a broken Service is explained, fixed, inspected and followed', { tag: '@la
   await page.keyboard.press('Escape');
   await expect(inspector).toHaveCount(0);
 });
+
+test('a failed check offers Why on the object of its finding, once that is unhealthy', async ({ orrery }) => {
+  const { window } = await orrery.start({}, 'manifests');
+  const step = window.step(1);
+  const link = step.getByRole('button', { name: 'Why? Pod solo' });
+  await step.getByRole('button', { name: 'Check now' }).click();
+  await expect(step).toContainText('There is no Pod solo');
+  await expect(link).toHaveCount(0);
+  await window.terminal.type('kubectl run solo --image=nginx:none');
+  await window.settle(expect(link).toBeVisible());
+  await link.click();
+  await expect(window.page.getByRole('region', { name: 'Why' })).toContainText('nginx:none');
+});
