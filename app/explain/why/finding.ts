@@ -28,6 +28,8 @@ export interface Finding {
   readonly state?: 'waiting' | 'unknown';
   /** A specification only suggests it. It raises no alarm, but may be the cause of a failure that was seen. */
   readonly isNote?: boolean | undefined;
+  /** A note on what healthy clusters often have. Its object's Why tells it, and the list of notes does not. */
+  readonly isUsual?: boolean;
   /** A failure whose evidence is out of date. It waits for the next try. */
   readonly isPast?: boolean;
   /** Its summary ends with a program's last words, which stand beside any cause of its failure. */

@@ -16,6 +16,7 @@ import { pathNotServed, staleConfiguration } from './causes/reservations.ts';
 import { undoneEditNote } from './causes/rival-writers.ts';
 import { leaseNote } from './causes/schedulers.ts';
 import { ignoredSettingsNote, podsServing, standInNote } from './causes/simulator-limits.ts';
+import { slowCrashLoopNote } from './causes/slow-crash-loop.ts';
 import { secondCopyNote, stoppedControllerNote } from './causes/unattended.ts';
 import { unreconciledNote } from './causes/unreconciled.ts';
 import { overlookedVolume } from './causes/volume-fit.ts';
@@ -28,7 +29,7 @@ const activePodsOf = (object: Stored<KubeObject>, context: Investigation): Store
   object.kind === 'Node' ? [] : podsServing(object, context).filter(isActive);
 
 /** The note on an object, or on one of its Pods. */
-export const noteOn = (object: Stored<KubeObject>, context: Investigation): Finding | undefined =>
+const noteOn = (object: Stored<KubeObject>, context: Investigation): Finding | undefined =>
   [object, ...activePodsOf(object, context)].map(context.suspect).find((finding) => finding?.isNote);
 
 /** What to say about an object in which no analyzer found a fault. It claims no more than was checked. */
@@ -36,9 +37,11 @@ export function healthySummary(object: Stored<KubeObject>, context: Investigatio
   const pods = activePodsOf(object, context);
   const older = firstFinding(pods, (pod) => olderTemplate(pod, context));
   const note = noteOn(object, context);
+  const restarts = slowCrashLoopNote(pods, context);
   return [
     // What follows may well tell of a failure, so this claims only the verdict.
-    context.suspect(object) ? `${named(object)} is not counted as unhealthy.` : stateOf(object, context),
+    context.suspect(object) || restarts ? `${named(object)} is not counted as unhealthy.` : stateOf(object, context),
+    restarts,
     note && plainText(['Note:', ...chainOf(note).map(({ summary }) => summary)].join(' ')),
     listeningNote(pods, context),
     unreconciledNote(object, context),

@@ -7,12 +7,14 @@ import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { ifReadable, type NodeParts } from '../../contracts/inspection/node-facts.ts';
 import type { MachineView, NetworkCut, PartView } from '../../contracts/ipc/map.ts';
-import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
+import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { ObjectIndex } from '../objects/object-index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
+import { isActive } from '../objects/pods.ts';
 import { notYetInstalled } from './causes/helm.ts';
 import { ifOutdated, type Change, type Failure } from './evidence.ts';
 import { about, asNote, firstFinding, type Analyzer, type Finding } from './finding.ts';
+import { LabelIndex } from './label-index.ts';
 import type { LookUp } from './look-ups.ts';
 import { isSimilar, listed, named } from './words.ts';
 
@@ -34,6 +36,12 @@ export interface InvestigationOptions {
   readonly requestedAt?: (service: KubeObject) => number | undefined;
 }
 
+const podsByLabels = ({ objects }: Investigation): LabelIndex<Stored<Pod>> =>
+  new LabelIndex(objects.list<Pod>('Pod').filter(isActive));
+
+const slicesByLabels = ({ objects }: Investigation): LabelIndex<Stored<EndpointSlice>> =>
+  new LabelIndex(objects.list<EndpointSlice>('EndpointSlice'));
+
 /** What analyzers see of a cluster at one moment. Each object is analyzed once. */
 export class Investigation extends ObjectIndex {
   readonly cluster: InvestigationOptions['cluster'];
@@ -54,6 +62,7 @@ export class Investigation extends ObjectIndex {
   readonly #analyzers: readonly Analyzer[];
   readonly #findings = new Map<string, Finding | undefined>();
   readonly #nodeParts = new Map<string, unknown>();
+  readonly #indexes = new Map<unknown, unknown>();
   /** The objects whose diagnoses are under way, the first asked first. */
   readonly #path: KubeObject[] = [];
 
@@ -97,6 +106,21 @@ export class Investigation extends ObjectIndex {
         ifReadable(facts.now?.(part, node) ?? this.lookUp<unknown>(key, () => facts[part](node))),
       );
     return this.#nodeParts.get(key) as NodeParts[Part] | undefined;
+  }
+
+  /** What `build` makes of the objects. It runs once, however many objects ask. */
+  index<T>(build: (context: Investigation) => T): T {
+    if (!this.#indexes.has(build)) this.#indexes.set(build, build(this));
+    return this.#indexes.get(build) as T;
+  }
+
+  /** Unlike other queries, the list of problems asks this and {@link slices} for every Service. */
+  override activePods(namespace: string | undefined, selector: LabelSelector = {}): Stored<Pod>[] {
+    return this.index(podsByLabels).matching(namespace, selector);
+  }
+
+  override slices({ metadata: { namespace, name } }: Stored<Service>): Stored<EndpointSlice>[] {
+    return this.index(slicesByLabels).matching(namespace, { matchLabels: { 'kubernetes.io/service-name': name } });
   }
 
   /** Computes a finding once. A question that leads back to itself gets no answer, which ends the cycle. */

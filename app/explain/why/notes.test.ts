@@ -68,7 +68,7 @@ test.each<[string, ...KubeObject[]]>([
     podOf('web'),
   ],
   ['has no TLS certificate', ingressOf({ tls: [{ secretName: 'tls' }] }), ...SERVED],
-  ['has no parentRefs', withSpec('HTTPRoute', {})],
+  ['has no parentRefs', { ...withSpec('HTTPRoute', {}), apiVersion: 'gateway.networking.k8s.io/v1' }],
   ['starts no Jobs', withSpec('CronJob', { suspend: true })],
   ['runs no Pods', withSpec('Job', { suspend: true })],
   ['so Flux ignores it', kustomizationOf('True')],
@@ -117,12 +117,22 @@ describe('zero replicas', () => {
     expect(await listed([...atZero(), serviceOf(), ingressOf()])).toEqual(['Service', 'Ingress']);
   });
 
-  test.each([
-    withSpec('APIService', { service }),
-    objectOf('ValidatingWebhookConfiguration', 'guard', { webhooks }),
-    objectOf('Service', 'kube-dns', { spec: { selector: WEB } }, { namespace: 'kube-system' }),
-  ])('count where $kind $metadata.name depends on them', async (caller) => {
-    expect(await listed([...atZero(), serviceOf(), caller])).toContain('Deployment');
+  test.each([withSpec('APIService', { service }), objectOf('ValidatingWebhookConfiguration', 'guard', { webhooks })])(
+    'count where $kind $metadata.name depends on them',
+    async (caller) => {
+      expect(await listed([...atZero(), serviceOf(), caller])).toContain('Deployment');
+    },
+  );
+
+  test('count where cluster DNS depends on them', async () => {
+    const dns = objectOf('Service', 'kube-dns', { spec: { selector: WEB } }, { namespace: 'kube-system' });
+    expect(await listed([...atZero('kube-system'), dns])).toContain('Deployment');
+  });
+
+  test.each(['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute', 'UDPRoute'])('count behind a %s', async (kind) => {
+    const spec = { parentRefs: [{ name: 'edge' }], rules: [{ backendRefs: [{ name: 'web', port: 80 }] }] };
+    const route = { ...withSpec(kind, spec), apiVersion: 'gateway.networking.k8s.io/v1' };
+    expect(await listed([...atZero(), serviceOf(), route])).toEqual(['Service', kind]);
   });
 });
 
@@ -142,4 +152,44 @@ describe('a named targetPort that a selected Pod lacks', () => {
     expect(verdict).toBe('broken');
     expect(summary).toContain('has no port with that name');
   });
+});
+
+describe('the list of notes', () => {
+  const noted = async (objects: KubeObject[], provider: 'context' | 'kind' = 'context'): Promise<string[]> =>
+    (await whyOver([...objects, ...KNOWN_KINDS], { provider }).noted()).map(({ kind }) => kind);
+
+  test('leaves out a DaemonSet that wants no Pod, and its Service', async () => {
+    const spec = { template: { ...template, spec: { nodeSelector: { gpu: 'true' }, containers: [] } } };
+    expect(await noted([withSpec('DaemonSet', spec), serviceOf()])).toEqual([]);
+  });
+
+  test.each([
+    ['default', ['CronJob']],
+    ['kube-system', []],
+  ])('has, of namespace %s, %j', async (namespace, kinds) => {
+    expect(await noted([objectOf('CronJob', 'web', { spec: { suspend: true } }, { namespace })])).toEqual(kinds);
+  });
+
+  test.each(['db', 'other'])(
+    'leaves out a StatefulSet without a headless Service %s on a context',
+    async (serviceName) => {
+      const objects = [
+        withSpec('StatefulSet', { serviceName }),
+        podOf('web-0', { metadata: ownedBy('StatefulSet') }),
+        OTHER_SERVICE,
+      ];
+      expect(await noted(objects)).toEqual([]);
+      expect(await noted(objects, 'kind')).toEqual(['StatefulSet']);
+    },
+  );
+
+  test("has a Pod's note once, and not at its Service too", async () => {
+    const pod = podOf('web', { container: { envFrom: [{ secretRef: { name: 'db' } }] } });
+    expect(await noted([pod, serviceOf(), sliceOf(80, '10.244.1.2')])).toEqual(['Pod']);
+  });
+});
+
+test("a service mesh's TCPRoute needs no Gateway", async () => {
+  const route = { ...withSpec('TCPRoute', {}), apiVersion: 'specs.smi-spec.io/v1alpha4' };
+  expect((await whyAbout([route], CONTEXT)).summary).not.toContain('parentRefs');
 });

@@ -1,10 +1,15 @@
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
+import { isSystemObject } from '../../shared/namespaces.ts';
+import { refOf } from '../objects/object-source.ts';
+import { isActive } from '../objects/pods.ts';
 import { WEBHOOK_KINDS } from './causes/admission.ts';
 import { balancedServers } from './causes/machines.ts';
 import { nodeDown } from './causes/node-down.ts';
-import { awaitsNextTry, faultOnly, type Finding } from './finding.ts';
+import { ROUTE_KINDS } from './causes/route-kinds.ts';
+import { podsOf } from './causes/simulator-limits.ts';
+import { slowCrashLoopNote } from './causes/slow-crash-loop.ts';
+import { awaitsNextTry, chainOf, faultOnly, type Finding } from './finding.ts';
 import { FLUX_KINDS } from './flux/objects.ts';
-import { noteOn } from './healthy.ts';
 import type { Investigation } from './investigation.ts';
 
 /** Kinds whose health the list of problems reports. */
@@ -21,7 +26,7 @@ const LISTED_KINDS = [
   'Service',
   'Ingress',
   'Gateway',
-  'HTTPRoute',
+  ...ROUTE_KINDS,
   'PersistentVolumeClaim',
   'HorizontalPodAutoscaler',
   'PodDisruptionBudget',
@@ -48,8 +53,17 @@ function listedObjects(context: Investigation, namespace: string | undefined): S
     .filter(({ metadata }) => !metadata.ownerReferences?.some(isListed));
 }
 
+/** A Pod's note is listed at its workload, and not again at each Service and route in front of it. */
+function deservesLook(object: Stored<KubeObject>, context: Investigation): boolean {
+  const pods = ['Service', 'Node'].includes(object.kind) ? [] : podsOf(object, context).filter(isActive);
+  if (slowCrashLoopNote(pods, context)) return true;
+  if (isSystemObject(refOf(object))) return false;
+  const findings = [object, ...pods].map(context.suspect);
+  return findings.some((finding) => finding?.isNote && !chainOf(finding).some(({ isUsual }) => isUsual));
+}
+
 export const listNoted = (context: Investigation, namespace?: string): Stored<KubeObject>[] =>
-  listedObjects(context, namespace).filter((object) => !context.diagnose(object) && noteOn(object, context));
+  listedObjects(context, namespace).filter((object) => !context.diagnose(object) && deservesLook(object, context));
 
 /** The unhealthy objects. */
 export function listProblems(context: Investigation, namespace?: string, isWanted = isProblem): Listed[] {

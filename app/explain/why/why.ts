@@ -145,7 +145,7 @@ export class Why {
     return listProblems(await this.investigation(), namespace, (finding) => !isProblem(finding)).map(problemOf);
   }
 
-  /** The objects without a failure that have a note. */
+  /** The objects without a failure that have a note on what may be a mistake. */
   async noted(namespace?: string): Promise<ObjectRef[]> {
     return listNoted(await this.investigation(), namespace).map(refOf);
   }

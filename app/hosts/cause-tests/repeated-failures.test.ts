@@ -145,3 +145,11 @@ test('a server that has opened its port since the last probe is still starting',
   await said('why deploy/web').toContain('The Pod listens on port 80');
   await root('deploy/web').toBe('waiting');
 });
+
+test('an externalName that is an IP address is a fault once a look-up has failed', async () => {
+  await lab.apply('default', manifest('Service', 'db', { spec: { type: 'ExternalName', externalName: '10.244.9.9' } }));
+  await said('why').toMatch(/^No unhealthy[^]*default: service\/db/);
+  await lab.apply('default', deployment(script('while :; do wget -T 2 -qO- db 2>/dev/null; sleep 5; done')));
+  await lab.advance(30);
+  await root('svc/db').toContain('is the IP address 10.244.9.9');
+});

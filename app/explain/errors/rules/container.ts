@@ -13,6 +13,13 @@ const SHELL_NEVER_STARTED = /OCI runtime exec failed/;
 /** Those that are of use in a shell that ends at once. */
 const SHELL_BUILT_INS = /^(kill|ulimit|umask|command)$/;
 const OUTSIDE = /^(kubectl|k|helm|lab|docker)$/;
+const LOG_LABEL = /^(\w*(error|exception)|err|fatal|panic|warning)$/i;
+/** These run another program, which is the one that failed. */
+const WRAPPER = /(^|\/)((a|ba|da|z)?sh|env|su|sudo|gosu|timeout)$/;
+
+function programRunBy({ rest: [, program] }: Command): string {
+  return program && !WRAPPER.test(program.text) ? program.text : 'a program';
+}
 
 async function notRunning(command: Command): Promise<Advice> {
   const [pod] = podsOf(command, targetObject(command));
@@ -130,7 +137,11 @@ export const CONTAINER: Rules = group(
     },
     'option-in-container': {
       when: /^(?:(\w+): .*(?:(?:unrecognized|invalid|illegal) option|requires an argument|syntax error)|Usage: (\w+))[^]*terminated/m,
-      say: 'This error comes from $1 in the container, not from kubectl.',
+      say(command, prefix) {
+        // A database begins its message with a label, where other programs put their name.
+        const source = LOG_LABEL.test(prefix) ? programRunBy(command) : prefix;
+        return `This error comes from ${source} in the container, not from kubectl.`;
+      },
     },
   },
 );

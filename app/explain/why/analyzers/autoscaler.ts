@@ -1,7 +1,8 @@
 import { hasPodLevelRequests, measuredContainers } from '../../../base/k8s/utilization-requests.ts';
-import type { KubeObject, PodSpec, Stored, V2HorizontalPodAutoscaler } from '../../../contracts/k8s/index.ts';
+import type { KubeObject, Pod, PodSpec, Stored, V2HorizontalPodAutoscaler } from '../../../contracts/k8s/index.ts';
 import { conditionsOf, formatCondition, type StatusCondition } from '../../objects/conditions.ts';
 import { podTemplateOf } from '../../objects/pods.ts';
+import { selectorOf } from '../../objects/selectors.ts';
 import { controllerDown } from '../causes/components.ts';
 import { scaledToZero } from '../causes/empty-selector.ts';
 import { about, faultOnly, firstFinding, rootOf, type Analyzer, type Finding } from '../finding.ts';
@@ -61,7 +62,8 @@ function missingRequest(
   context: Investigation,
 ): Finding | undefined {
   // The Pods count, not the template: admission may have added requests.
-  const pods = context.activePods(metadata.namespace, { matchLabels: podTemplateOf(target)?.metadata?.labels });
+  const selector = selectorOf(target) ?? { matchLabels: podTemplateOf(target)?.metadata?.labels };
+  const pods = context.activePods(metadata.namespace, selector);
   const template = podTemplateOf(target)?.spec;
   return firstFinding(template && spec?.metrics, ({ resource }) => {
     if (resource?.target.type !== 'Utilization') return undefined;
@@ -69,10 +71,22 @@ function missingRequest(
       hasPodLevelRequests(one)
         ? undefined
         : measuredContainers(one).find(({ resources }) => !resources?.requests?.[resource.name])?.name;
-    const container = pods.map((pod) => lackIn(pod.spec)).find(Boolean);
-    if (!container) return undefined;
+    const lacking = pods.filter((pod) => lackIn(pod.spec));
+    if (!lacking[0]) return undefined;
     const lack = `no ${resource.name} request, and utilization is a percentage of the request.`;
+    const own = lacking.find((pod) => context.owners(pod).includes(target));
+    if (!own) return foreignPod(lacking[0], target, lack, context);
+    const container = lackIn(own.spec);
     if (lackIn(template)) return about(target, `Container ${container} of ${named(target)} has ${lack}`);
     return about(target, `The older Pods of ${named(target)} have ${lack}`, { because: context.diagnose(target) });
   });
+}
+
+/** An autoscaler measures every Pod that its target's selector matches, whoever owns it. */
+function foreignPod(pod: Stored<Pod>, target: Stored<KubeObject>, lack: string, context: Investigation): Finding {
+  const owner = context.owners(pod).at(-1);
+  return about(
+    owner ?? pod,
+    `The selector of ${named(target)} also matches ${named(pod)}${owner ? ` of ${named(owner)}` : ''}, so the autoscaler measures it too. That Pod has ${lack} Give it labels that the selector does not match.`,
+  );
 }

@@ -22,6 +22,6 @@ export const daemonSetAnalyzer: Analyzer<DaemonSet> = {
       closedNode(spec, matching, context);
     const rule = cause ? '' : placementRule(spec);
     const summary = `${named(set)} wants no Pod${rule && ` (${rule})`}, which is normal if it is meant for another kind of node.`;
-    return about(set, summary, { because: cause, isNote: true });
+    return about(set, summary, { because: cause, isNote: true, isUsual: true });
   },
 };

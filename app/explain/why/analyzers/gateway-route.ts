@@ -1,13 +1,16 @@
 import { formatCondition } from '../../objects/conditions.ts';
 import { GATEWAY_GROUP, routeBackends, routeParents, type GatewayRoute } from '../../objects/routes.ts';
 import { operatorsOf } from '../causes/operators.ts';
+import { ROUTE_KINDS } from '../causes/route-kinds.ts';
 import { routeBackendProblem } from '../causes/routes.ts';
 import { about, failureFirst, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
 export const gatewayRouteAnalyzer: Analyzer<GatewayRoute> = {
-  kinds: ['HTTPRoute', 'GRPCRoute'],
+  kinds: ROUTE_KINDS,
   analyze(route, context) {
+    // Service meshes have other kinds with these names.
+    if (!route.apiVersion.startsWith(`${GATEWAY_GROUP}/`)) return undefined;
     const parents = routeParents(route);
     const proxies = operatorsOf(GATEWAY_GROUP, 'gateways/status', context);
     const refusal = route.status?.parents

@@ -13,10 +13,18 @@ import { crashCause } from '../causes/crashes.ts';
 import { withWaitingHook } from '../causes/helm.ts';
 import { imageUnavailable } from '../causes/images.ts';
 import { causeInLog } from '../causes/log-causes.ts';
-import { isRepeated, lastingErrors } from '../causes/log-lines.ts';
+import { lastingErrors } from '../causes/log-lines.ts';
 import { nodeDown } from '../causes/node-down.ts';
 import { olderTemplate } from '../causes/older-template.ts';
-import { allowanceSeconds, failingProbe, hasOutlastedProbe, killedBy, mayBeStarting } from '../causes/probes.ts';
+import {
+  allowanceSeconds,
+  errorsBehindProbe,
+  failingProbe,
+  hasOutlastedProbe,
+  killedBy,
+  mayBeStarting,
+} from '../causes/probes.ts';
+import { unfinishedHook } from '../causes/post-start.ts';
 import { unusableProfile } from '../causes/profiles.ts';
 import { hasRecovered } from '../causes/repeated-failures.ts';
 import { notScheduled } from '../causes/scheduling.ts';
@@ -169,11 +177,8 @@ function notReady(
     const summary = `Container ${container.name} has not passed its ${type} probe yet (initialDelaySeconds: ${probe.initialDelaySeconds ?? 0}).`;
     return left > 0 ? about(pod, summary, { state: 'waiting' }) : undefined;
   }
-  const lines = context.log({ pod: refOf(pod), container: container.name, previous: false });
   const output = context.warning(pod, /^Unhealthy$/) ?? '';
-  // A program that is up is stuck at no error.
-  const isUp = !probe.exec && !mayBeStarting(reported, pod, container, context);
-  const errors = lastingErrors(lines).filter((line) => !isUp || isRepeated(line, lines));
+  const errors = errorsBehindProbe(reported, pod, container, context);
   const because = reported.because ?? causeInLog(pod, container, probe.exec ? [...errors, output] : errors, context);
   const failure = { ...reported, because };
   if (type === 'readiness' && mayBeStarting(failure, pod, container, context) && !wasReady(pod, container, context))
@@ -209,7 +214,8 @@ function notStarted(pod: Stored<Pod>, context: Investigation): Finding {
   const failure =
     context.warning(pod, /^FailedAttachVolume$/) ??
     context.warning(pod, /^Failed(Mount|MapVolume|CreatePodSandBox)$|^NetworkNotReady$/);
-  if (latest?.type !== 'Warning' || !failure) return context.inProgress(pod, 'The kubelet is starting its containers.');
+  if (latest?.type !== 'Warning' || !failure)
+    return unfinishedHook(pod, context) ?? context.inProgress(pod, 'The kubelet is starting its containers.');
   if (ATTACHED_ELSEWHERE.test(failure)) {
     const summary = 'The Pod waits for its disk, and Orrery finds no Pod on another node that uses it.';
     return about(pod, summary, { evidence: [failure], state: 'waiting', isPast: true });

@@ -6,15 +6,15 @@ import { isActive, isReady } from '../../objects/pods.ts';
 import { missingConfiguration } from '../causes/configuration.ts';
 import { policyBlocksDns } from '../causes/dns.ts';
 import { causeInLog } from '../causes/log-causes.ts';
-import { lastingErrors } from '../causes/log-lines.ts';
+import { lastingErrors, withoutWarnings } from '../causes/log-lines.ts';
 import { allowanceSeconds, failingProbe, killedBy, mayBeStarting } from '../causes/probes.ts';
 import { runningSeconds } from '../causes/start-up.ts';
-import { about, asNote, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { about, asNote, failureFirst, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
 /** A program that keeps running has coped with these. */
-const COPED_WITH = /read-only file system|not simulated|no such file|in use|not permitted|\bwarn(ing)?\b.*denied/i;
+const COPED_WITH = /read-only file system|not simulated|no such file|in use|not permitted/i;
 
 /** A Pod that Kubernetes reports as ready, and that cannot do its work. */
 export const runningPodAnalyzer: Analyzer<Pod> = {
@@ -22,8 +22,10 @@ export const runningPodAnalyzer: Analyzer<Pod> = {
   analyze(pod, context) {
     if (!isActive(pod) || !isReady(pod)) return undefined;
     return (
-      firstFinding(pod.spec?.containers, (container) => loggedError(pod, container, context)) ??
-      firstFinding(pod.spec?.containers, (container) => aboutToRestart(pod, container, context)) ??
+      failureFirst(
+        firstFinding(pod.spec?.containers, (container) => loggedError(pod, container, context)),
+        firstFinding(pod.spec?.containers, (container) => aboutToRestart(pod, container, context)),
+      ) ??
       asNote(
         resultOf(missingConfiguration(pod, context), pod, `${named(pod)} is running, but could not be started again.`),
       ) ??
@@ -71,10 +73,19 @@ function loggedError(pod: Stored<Pod>, container: Container, context: Investigat
   const errors = lines.filter((line, index) =>
     line.includes('directory index of') ? index > lastServed : !isCopedWith(line),
   );
-  const because = causeInLog(pod, container, errors, context);
-  if (!because) return undefined;
-  return about(pod, `${named(pod)} is running, but container ${container.name} logs errors.`, {
-    commands: [kubectlLogs(refOf(pod), container.name, false)],
-    because,
-  });
+  const serious = new Set(withoutWarnings(lines));
+  const logged = (what: 'errors' | 'warnings', own: readonly string[]): Finding | undefined => {
+    const because = causeInLog(pod, container, own, context);
+    if (!because) return undefined;
+    return about(pod, `${named(pod)} is running, but container ${container.name} logs ${what}.`, {
+      commands: [kubectlLogs(refOf(pod), container.name, false)],
+      because,
+    });
+  };
+  return (
+    logged(
+      'errors',
+      errors.filter((line) => serious.has(line)),
+    ) ?? asNote(logged('warnings', errors))
+  );
 }

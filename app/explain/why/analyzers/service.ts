@@ -1,12 +1,15 @@
 import type { Service } from '../../../contracts/k8s/index.ts';
+import { lastWriteOf } from '../../objects/last-write.ts';
 import { isReady } from '../../objects/pods.ts';
 import { endpointsProblem } from '../causes/backends.ts';
 import { serviceRefOf } from '../../objects/routes.ts';
+import { addressAsAlias } from '../causes/dns.ts';
 import { unlessIdle } from '../causes/idle-service.ts';
 import { ownCut } from '../causes/machines.ts';
 import { policyBlocksEveryone } from '../causes/network-policies.ts';
 import { lossyLink } from '../causes/node-down.ts';
 import { standInPort } from '../causes/ports.ts';
+import { wasRequested } from '../causes/service-use.ts';
 import { asNote, failureFirst, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
@@ -15,6 +18,8 @@ export const serviceAnalyzer: Analyzer<Service> = {
   kinds: ['Service'],
   analyze(service, context) {
     const { externalName } = service.spec ?? {};
+    const address = addressAsAlias(service);
+    if (address) return asNote(address, wasRequested(service, lastWriteOf(service), context));
     if (externalName?.includes('.svc')) {
       const target = context.follow(serviceRefOf(externalName));
       return asNote(

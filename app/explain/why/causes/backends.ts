@@ -46,17 +46,18 @@ export function endpointsProblem(
   const readyPods = pods.filter(isReady);
   // A headless Service only publishes names; its ports forward nothing.
   const used = ports.filter(({ port, name }) => clusterIP !== 'None' && [port, name].includes(wanted ?? port));
-  const problems = used.map((port) =>
-    firstFinding(
-      podsOnPort(service, port, readyPods, context),
-      (pod) => nodeSilent(pod.spec?.nodeName, context) ?? portRefused(service, port, pod, context),
-    ),
+  const problems = used.map(
+    (port) =>
+      unmatchedPort(service, port, context) ??
+      firstFinding(
+        podsOnPort(service, port, readyPods, context),
+        (pod) => nodeSilent(pod.spec?.nodeName, context) ?? portRefused(service, port, pod, context),
+      ),
   );
   const portProblem = firstFinding(problems, (problem) => problem);
-  const { name, namespace } = service.metadata;
   if (ready.length === 0) {
     const because = (portProblem?.isNote ? undefined : portProblem) ?? noReadyPods(service, pods, context);
-    const commands = [`kubectl get endpointslices${namespaceFlag(namespace)} -l kubernetes.io/service-name=${name}`];
+    const commands = [slicesCommand(service)];
     const finding = about(service, `${named(service)} has no ready endpoints.`, { commands, because });
     // Providers and charts ship a Service with each DaemonSet for nodes that the cluster may get later.
     const isIdle = because.isNote && because.object?.kind === 'DaemonSet';
@@ -78,6 +79,33 @@ export function endpointsProblem(
     outdated,
   );
 }
+
+/** kube-proxy pairs a Service's port with its endpoints' by name and protocol. Those made by hand can differ. */
+function unmatchedPort(
+  service: Stored<Service>,
+  { name = '', port, protocol = 'TCP' }: ServicePort,
+  context: Investigation,
+): Finding | undefined {
+  if (service.spec?.selector) return undefined;
+  const serving = context
+    .slices(service)
+    .filter(({ endpoints }) => endpoints?.some((one) => one.conditions?.ready !== false));
+  const theirs = serving.flatMap(({ ports }) => ports ?? []);
+  const namesake = theirs.filter((one) => (one.name ?? '') === name);
+  if (serving.length === 0 || namesake.some((one) => (one.protocol ?? 'TCP') === protocol)) return undefined;
+  const own = `Port ${port} of ${named(service)}`;
+  const naming = (one: string | undefined): string => (one ? `is named ${one}` : 'has no name');
+  const summary = namesake[0]
+    ? `${own} uses protocol ${protocol}, but the port of its endpoints uses ${namesake[0].protocol ?? 'TCP'}.`
+    : `${own} ${naming(name)}, and no port of its ready endpoints matches that. Give both ports the same name.`;
+  return about(service, summary, {
+    evidence: theirs.map((one) => `The endpoints' port ${one.port} ${naming(one.name)}.`),
+    commands: [slicesCommand(service)],
+  });
+}
+
+const slicesCommand = ({ metadata: { name, namespace } }: Stored<Service>): string =>
+  `kubectl get endpointslices${namespaceFlag(namespace)} -l kubernetes.io/service-name=${name}`;
 
 /** The Pods that the EndpointSlices list for a port. If they list none, any of these Pods may show why. */
 function podsOnPort(

@@ -16,7 +16,17 @@ import { nextConnection } from './container-activity.ts';
 import { fileAsOneKey, serviceLink } from './environment.ts';
 import { withWaitingHook } from './helm.ts';
 import { causeInLog, restingOn } from './log-causes.ts';
-import { excerptOf, finalErrors, isRepeated, lastErrors, lastWordsOf, NETWORK_ERROR, OWN_REASON } from './log-lines.ts';
+import {
+  excerptOf,
+  finalErrors,
+  isRepeated,
+  isWarning,
+  lastErrors,
+  lastWordsOf,
+  NETWORK_ERROR,
+  OWN_REASON,
+  withoutWarnings,
+} from './log-lines.ts';
 import { allowanceSeconds, failingProbe, hasOutlastedProbe, killedBy, mayBeStarting } from './probes.ts';
 import { killedBySeccomp, unusableProfile } from './profiles.ts';
 import { toldTo } from './simulator-limits.ts';
@@ -120,14 +130,15 @@ const hasGivenUp = ({ exitCode }: ContainerStateTerminated): boolean =>
 
 /** The lines on which a cause of this exit may rest. */
 function errorsBehind(end: ContainerStateTerminated, lines: readonly string[]): string[] {
-  if (!hasGivenUp(end)) return finalErrors(lines);
+  if (!hasGivenUp(end)) return withoutWarnings(finalErrors(lines));
   return lastErrors(lines).slice(NOT_RUN_CODES.includes(end.exitCode) ? -1 : 0);
 }
 
-/** False if the program names another reason, or went on after its only failed connection. */
+/** False if the program names another reason, went on after its only failed connection, or only warned of one. */
 function mayLackConnection(errors: readonly string[], lines: readonly string[]): boolean {
   if (errors.some((line) => NETWORK_ERROR.test(line))) return true;
-  const isSurvived = (line: string): boolean => NETWORK_ERROR.test(line) && !isRepeated(line, lines);
+  const isSurvived = (line: string): boolean =>
+    NETWORK_ERROR.test(line) && (isWarning(line) || !isRepeated(line, lines));
   return !errors.some((line) => OWN_REASON.test(line)) && !lines.some(isSurvived);
 }
 

@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { isOnInternet } from '../../../base/k8s/internet.ts';
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import type { ConfigMap, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
@@ -101,9 +102,19 @@ export function nameUnresolved(
   const isOfPod = context.activePods(namespace).some(({ spec }) => host === `${spec?.hostname}.${spec?.subdomain}`);
   const ref = serviceRefOf(isOfPod ? `${host}.${namespace}` : host, namespace);
   const service = context.objects.get<Service>(ref);
-  if (service) return service.spec?.clusterIP === 'None' ? endpointsProblem(service, context) : undefined;
+  if (service) return service.spec?.clusterIP === 'None' ? endpointsProblem(service, context) : addressAsAlias(service);
   const isClusterName = host.includes('.svc') || context.objects.get({ kind: 'Namespace', name: ref.namespace ?? '' });
   return isClusterName ? context.missing(ref) : undefined;
+}
+
+/** The API server accepts an IP address as an externalName, because digits are valid in a DNS name. */
+export function addressAsAlias(service: Stored<Service>): Finding | undefined {
+  const { type, externalName = '' } = service.spec ?? {};
+  if (type !== 'ExternalName' || !isIP(externalName.replace(/\.$/, ''))) return undefined;
+  return about(
+    service,
+    `The externalName of ${named(service)} is the IP address ${externalName}. DNS takes it for a name, which does not resolve. For an address, use a Service without a selector, and an EndpointSlice.`,
+  );
 }
 
 function ownResolver(pod: Stored<Pod>): Finding | undefined {

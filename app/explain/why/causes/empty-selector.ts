@@ -5,6 +5,7 @@ import { podTemplateOf } from '../../objects/pods.ts';
 import { formatSelector, matchesSelector, type Labels } from '../../objects/selectors.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { LabelIndex } from '../label-index.ts';
 import { listed, named } from '../words.ts';
 
 const WORKLOAD_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicationController', 'ReplicaSet'];
@@ -15,6 +16,9 @@ export function workloadsIn(namespace: string | undefined, { objects }: Investig
     ({ kind, metadata }) => kind !== 'ReplicaSet' || !metadata.ownerReferences,
   );
 }
+
+const workloadsByPodLabels = (context: Investigation): LabelIndex<Stored<KubeObject>> =>
+  new LabelIndex(workloadsIn(undefined, context), (workload) => podTemplateOf(workload)?.metadata?.labels);
 
 export function scaledToZero(workload: KubeObject): Finding | undefined {
   if ((workload as Deployment).spec?.replicas !== 0) return undefined;
@@ -27,17 +31,15 @@ export function scaledToZero(workload: KubeObject): Finding | undefined {
 export function selectorWithoutPods(owner: KubeObject, selector: LabelSelector, context: Investigation): Finding {
   const { namespace } = owner.metadata;
   const matches = (labels: Labels | undefined): boolean => matchesSelector(labels, selector);
-  const workloads = workloadsIn(namespace, context).filter((workload) =>
-    matches(podTemplateOf(workload)?.metadata?.labels),
+  const workloads = context.index(workloadsByPodLabels).matching(namespace, selector);
+  const ofWorkload = firstFinding(
+    workloads,
+    (workload) => scaledToZero(workload) ?? (owner.kind === 'Service' ? context.waitsFor : context.diagnose)(workload),
   );
+  if (ofWorkload) return ofWorkload;
   const matching = context.objects.list<Pod>('Pod').filter(({ metadata }) => matches(metadata.labels));
   const ended = matching.filter(({ metadata }) => metadata.namespace === namespace);
-  const cause =
-    firstFinding(
-      workloads,
-      (workload) =>
-        scaledToZero(workload) ?? (owner.kind === 'Service' ? context.waitsFor : context.diagnose)(workload),
-    ) ?? firstFinding(ended, (pod) => context.diagnose(pod) ?? about(pod, `${named(pod)} has completed.`));
+  const cause = firstFinding(ended, (pod) => context.diagnose(pod) ?? about(pod, `${named(pod)} has completed.`));
   if (cause) return cause;
   const keys = Object.keys(selector.matchLabels ?? {});
   const labels = context.activePods(namespace).flatMap(({ metadata }) => Object.entries(metadata.labels ?? {}));

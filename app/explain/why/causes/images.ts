@@ -1,4 +1,5 @@
-import { fullImageName } from '../../../base/k8s/image-name.ts';
+import { fullImageName, repositoryOf } from '../../../base/k8s/image-name.ts';
+import type { OwnImageView } from '../../../cluster/own-images.ts';
 import type { Container, ContainerStatus, Node, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { namesRegistry } from '../../../shared/registry.ts';
 import { about, type Finding } from '../finding.ts';
@@ -17,9 +18,28 @@ function invalidName(image: string): string {
   return image.endsWith(':') ? `${invalid}: its tag is empty.` : `${invalid}.`;
 }
 
-/** The simulator cannot tell a typo from a real image that it does not know. */
-const unknownToSimulator = (image: string, part: 'name' | 'tag'): string =>
-  `Image ${image} does not exist in the simulated registry. Check the ${part} for a typo. If it is right, add the image with "lab image add".`;
+/** The learner's own images, of any tag, with this one's name. Undefined: they have not been read. */
+function ownTagsOf(image: string, { cluster, lookUp }: Investigation): OwnImageView[] | undefined {
+  const own = cluster.capability('ownImages');
+  return (
+    own && lookUp('own images', () => own.list())?.filter(({ name }) => repositoryOf(name) === repositoryOf(image))
+  );
+}
+
+const isBuilt = ({ isStandIn }: OwnImageView): boolean => !isStandIn;
+
+const buildCommand = (image: string): string => `"lab image build -t ${image} FOLDER"`;
+
+/** The simulator cannot tell a typo from a real image that it does not know. A stand-in is no cure for one's own app. */
+function unknownToSimulator(image: string, part: 'name' | 'tag', context: Investigation): string {
+  const unknown = `Image ${image} does not exist in the simulated registry. Check the ${part} for a typo.`;
+  if (part === 'name')
+    return `${unknown} If it is your own app, build it with ${buildCommand(image)}. For a public image, "lab image add" runs a stand-in.`;
+  const tags = ownTagsOf(image, context);
+  if (!tags) return unknown;
+  const advice = tags.some(isBuilt) ? `build it with ${buildCommand(image)}` : 'add the image with "lab image add"';
+  return `${unknown} If it is right, ${advice}.`;
+}
 
 /** Why a container cannot get its image. */
 export function imageUnavailable(
@@ -86,7 +106,7 @@ function pullFailure(
     return about(pod, `Image ${image} is not simulated. If the name is right, this is a limit of the simulator.`, {
       evidence,
     });
-  if (/simulator knows only/.test(error)) return about(pod, unknownToSimulator(image, 'name'), { evidence });
+  if (/simulator knows only/.test(error)) return about(pod, unknownToSimulator(image, 'name', context), { evidence });
   if (/denied|unauthorized|authoriz|\b40[13] /i.test(error)) return pullRefused(pod, image, error, context);
   if (/no such host|dial tcp/.test(error))
     return about(pod, `The registry of image ${image} cannot be reached.`, { evidence });
@@ -94,13 +114,15 @@ function pullFailure(
   if (isUnknown && decimal && revisionsOf(pod, context).length > 0)
     evidence.push(`If you wrote ${decimal}0, Helm read it as a number. ${QUOTE_TAG}`);
   if (isUnknown && namesRegistry(image)) {
+    const tags = ownTagsOf(image, context);
+    const needsBuild = tags?.some(isBuilt) && !tags.some(({ name }) => fullImageName(name) === fullImageName(image));
     const advice = image.includes('@')
       ? 'Use the digest that a push to this repository printed.'
-      : `Check the name, or push it: lab image push ${image}`;
+      : `Check the name, or ${needsBuild ? `build it with ${buildCommand(image)} and ` : ''}push it: lab image push ${image}`;
     return about(pod, `The registry does not have ${image}. ${advice}`, { evidence, commands: ['lab image list'] });
   }
   if (isUnknown && context.cluster.provider === 'sim')
-    return about(pod, unknownToSimulator(image, 'tag'), { evidence });
+    return about(pod, unknownToSimulator(image, 'tag', context), { evidence });
   return about(
     pod,
     `Image ${image} ${isUnknown ? 'does not exist in the registry. Check its name and tag' : 'cannot be pulled'}.`,

@@ -1,5 +1,6 @@
 // Which lines of a log may explain a failure. A program logs many errors that it survives.
 import { shortenMessage } from '../../../base/text/shorten.ts';
+import { levelOf } from './log-levels.ts';
 
 export const NETWORK_ERROR =
   /bad address|could not resolve|can't resolve|can't find|no such host|host not found|not known|translate host name|unknown \w+ server host|refused|timed out|unreachable|(?:can't|could not|failed to|unable to) connect/i;
@@ -11,30 +12,26 @@ const OTHER_ERROR =
 /** The simulator says so where a program went on without something. */
 const NOTICE =
   /is not simulated\. (It has no effect|It was skipped|A stand-in|A placeholder|The model of|To reach)|^\[stand-in\](?!.*is not simulated)/;
-
-const LEVELS = 'trace|debug|info|notice|note|warn|warning|error|crit|emerg|fatal|panic';
-/** `[notice]`, `[core:notice]`, `level=info`, `"level":"info"`, or `info:` as a word of its own. */
-const LABEL = `(?:\\[(?:\\w+:)?|\\b(?:level|severity)"?[=:] ?"?)(${LEVELS})\\b|(?<!\\S)(${LEVELS})(?=: )`;
-/** `INFO` as a word of its own, or the letter that starts a line of klog. */
-const CAPITAL_LABEL = `(?<![^\\s|])(${LEVELS.toUpperCase()})(?![^\\s|:])|^([IWEF])\\d{4} `;
-const LABELS = [new RegExp(LABEL, 'i'), new RegExp(CAPITAL_LABEL)];
+/** PostgreSQL's entrypoint tries to set the modes of its socket and data directories, and goes on if it may not. */
+const SOCKET_CHMOD = /^chmod: .*\/var\/run\/postgresql'?: /;
+const DATA_CHMOD = /^chmod: .*\/var\/lib\/postgresql\b/;
+/** Such an error leaves its reason to the lines about the tries. */
+const GIVES_UP = /\b(giving up|gave up|retries|attempts|tries)\b/i;
 const CONTINUATION = /^\s|^Caused by\b|\b(detail|hint): /i;
 /** Two quoted lines must fit into one summary. */
 const QUOTE_LENGTH = 200;
 
-/** The first label counts, because the message after it may quote another. */
-function levelOf(line: string): string {
-  const [first] = LABELS.map((label) => label.exec(line))
-    .filter((match) => match !== null)
-    .sort((a, b) => a.index - b.index);
-  return (first?.[1] ?? first?.[2] ?? '').toLowerCase();
-}
+const isIgnored = (line: string): boolean => NOTICE.test(line) || SOCKET_CHMOD.test(line);
 
-export const isHarmless = (line: string): boolean =>
-  NOTICE.test(line) || /^(trace|debug|info|notice|note|i)$/.test(levelOf(line));
+export const isHarmless = (line: string): boolean => isIgnored(line) || levelOf(line) === 'info';
+
+export const isWarning = (line: string): boolean => levelOf(line) === 'warning';
+
+const isLabelledError = (line: string): boolean => levelOf(line) === 'error' || levelOf(line) === 'fatal';
 
 export const isError = (line: string): boolean =>
-  !isHarmless(line) && [NETWORK_ERROR, OWN_REASON, OTHER_ERROR].some((pattern) => pattern.test(line));
+  !isHarmless(line) &&
+  (isLabelledError(line) || [NETWORK_ERROR, OWN_REASON, OTHER_ERROR].some((pattern) => pattern.test(line)));
 
 /** Times, counters and process ids differ from one try to the next. */
 export function isRepeated(line: string, lines: readonly string[]): boolean {
@@ -45,7 +42,7 @@ export function isRepeated(line: string, lines: readonly string[]): boolean {
 /** Each line with its continuations, without the simulator's notices. */
 function entriesOf(lines: readonly string[]): string[][] {
   const entries: string[][] = [];
-  for (const line of lines.filter((one) => !NOTICE.test(one)))
+  for (const line of lines.filter((one) => !isIgnored(one)))
     if (CONTINUATION.test(line) && entries.length > 0) entries.at(-1)!.push(line);
     else entries.push([line]);
   return entries;
@@ -53,30 +50,54 @@ function entriesOf(lines: readonly string[]): string[][] {
 
 const reportsError = (entry: string[]): boolean => !isHarmless(entry[0]!) && entry.some(isError);
 
-/** The last unbroken run of errors, with their continuations. */
+/** The lines that are no warning, and continue none. */
+export const withoutWarnings = (lines: readonly string[]): string[] =>
+  entriesOf(lines)
+    .filter(([line = '']) => !isWarning(line))
+    .flat();
+
+/** Drops what a program logged with a lower level on its way out, such as a failure to flush its traces. */
+function withoutAftermath(entries: readonly string[][]): string[][] {
+  const lastFatal = entries.findLastIndex(([line = '']) => levelOf(line) === 'fatal');
+  const lastError = entries.findLastIndex(([line = '']) => isLabelledError(line));
+  const end = lastFatal >= 0 ? lastFatal : lastError;
+  return entries.filter(([line = ''], index) => end < 0 || index <= end || !(isWarning(line) || isLabelledError(line)));
+}
+
+/** The last unbroken run of errors, with their continuations. A warning counts only where no error says more. */
 export function lastErrors(lines: readonly string[]): string[] {
-  const entries = entriesOf(lines);
+  const entries = withoutAftermath(entriesOf(lines));
   const namesReason = entries.findLast(reportsError)?.some((line) => OWN_REASON.test(line));
   // A program that printed one warning and went on has survived it.
   const isSurvivedWarning = (entry: string[]): boolean =>
-    /^w/.test(levelOf(entry[0]!)) && entry !== entries.at(-1) && !isRepeated(entry[0]!, lines);
+    isWarning(entry[0]!) && entry !== entries.at(-1) && !isRepeated(entry[0]!, lines);
   // A program that only says that it gives up has announced its retries between their errors.
   const isRetry = ([line = '']: string[]): boolean => !namesReason && isHarmless(line) && isRepeated(line, lines);
   const others = entries.filter((entry) => !isSurvivedWarning(entry) && !isRetry(entry));
   const upToError = others.slice(0, others.findLastIndex(reportsError) + 1);
-  return upToError.slice(upToError.findLastIndex((entry) => !reportsError(entry)) + 1).flat();
+  const run = upToError.slice(upToError.findLastIndex((entry) => !reportsError(entry)) + 1).flat();
+  const errors = withoutWarnings(run);
+  const last = errors.at(-1);
+  if (last === undefined || (GIVES_UP.test(last) && !namesReason && !NETWORK_ERROR.test(last))) return run;
+  return errors.filter((line) => !DATA_CHMOD.test(line) || errors.some(isAboutOwner) || line === last);
 }
 
-/** The errors with which a log ends. Empty if the program went on to print something else. */
+const isAboutOwner = (line: string): boolean => !DATA_CHMOD.test(line) && /permi|owner/i.test(line);
+
+/** The errors with which a log ends. Empty if the program went on to print something else than a lesser error. */
 export function finalErrors(lines: readonly string[]): string[] {
   const errors = lastErrors(lines);
-  return errors.at(-1) === entriesOf(lines).flat().at(-1) ? errors : [];
+  const entries = entriesOf(lines);
+  const after = entries.slice(entries.findLastIndex((entry) => entry.at(-1) === errors.at(-1)) + 1);
+  return after.every(reportsError) ? errors : [];
 }
 
 /** What still troubles a program that runs: the errors that come back, and those that it is stuck at. */
 export function lastingErrors(lines: readonly string[]): string[] {
   const final = finalErrors(lines);
-  return lines.filter((line) => final.includes(line) || (isError(line) && isRepeated(line, lines)));
+  const lasting = lines.filter((line) => final.includes(line) || (isError(line) && isRepeated(line, lines)));
+  const errors = withoutWarnings(lasting);
+  return errors.length > 0 ? lasting.filter((line) => errors.includes(line) || final.includes(line)) : lasting;
 }
 
 /** A few lines as evidence. The end of a long message may have lost its subject, so they begin no later than it. */

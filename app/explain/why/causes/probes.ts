@@ -13,13 +13,14 @@ import type { Investigation } from '../investigation.ts';
 import { activityOf } from './activity-of.ts';
 import { nextConnection, throttled } from './container-activity.ts';
 import { causeInLog } from './log-causes.ts';
-import { lastingErrors } from './log-lines.ts';
+import { isRepeated, lastingErrors, NETWORK_ERROR } from './log-lines.ts';
 import { listeningOn, loopbackOnly, portsText, servesOtherPort } from './ports.ts';
 import { ignoredSetting, standInBehindProbe } from './simulator-limits.ts';
 
 type ProbeType = 'readiness' | 'liveness' | 'startup';
 
 const TIMEOUT = /timeout|timed out|deadline/i;
+const CANNOT_RUN = /not found|no such file or directory"?: unknown|errored/;
 
 const refusedPort = (message: string): number => Number(/:(\d+): connect: connection refused/.exec(message)?.[1]);
 
@@ -57,7 +58,9 @@ export function failingProbe(
         loopback ??
         (/statuscode/.test(message) ? ignoredSetting(pod, container, context) : undefined) ??
         (hasTimedOut ? throttled(pod, container, (probe.timeoutSeconds ?? 1) * 1000, context) : undefined) ??
-        (isSymptom || probe.exec ? nextConnection(pod, container, context) : undefined) ??
+        (isSymptom || (probe.exec && !CANNOT_RUN.test(message))
+          ? nextConnection(pod, container, context)
+          : undefined) ??
         standInBehindProbe(pod, container, message, context) ??
         (isSymptom ? causeInLog(pod, container, lastingErrors(log()), context) : undefined),
       state: isSymptom ? 'unknown' : undefined,
@@ -98,10 +101,29 @@ export function mayBeStarting(
   context: Investigation,
 ): boolean {
   const message = failure.evidence?.[0] ?? '';
-  if (failure.because || /statuscode: (?!50[23])|not found|no such file or directory"?: unknown|errored/.test(message))
-    return false;
+  if (failure.because || /statuscode: (?!50[23])/.test(message) || CANNOT_RUN.test(message)) return false;
   if (listenedElsewhere(pod, container, message, context)) return false;
   return !/refused/.test(message) || !servesOtherPort(pod, container, refusedPort(message), context);
+}
+
+/** The lines of a log that may explain this failure. A probe that cannot run, or asks the wrong port, needs none. */
+export function errorsBehindProbe(
+  failure: Finding,
+  pod: Stored<Pod>,
+  container: Container,
+  context: Investigation,
+): string[] {
+  const message = failure.evidence?.[0] ?? '';
+  const lines = context.log({ pod: refOf(pod), container: container.name, previous: false });
+  const errors = lastingErrors(lines);
+  if (mayBeStarting(failure, pod, container, context)) return errors;
+  // A program that is up is stuck at no error.
+  const repeated = errors.filter((line) => isRepeated(line, lines));
+  // A missing file may be why it rejects the request, but a missing server is not.
+  if (/statuscode/.test(message)) return repeated.filter((line) => !NETWORK_ERROR.test(line));
+  const { ports = [] } = container;
+  const mayOpenLater = ports.length > 1 && ports.some(({ containerPort }) => containerPort === refusedPort(message));
+  return mayOpenLater ? repeated : [];
 }
 
 /** A sentence to append if the container had only other ports than the refused one. The record outlasts a restart. */

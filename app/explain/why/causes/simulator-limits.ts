@@ -8,6 +8,7 @@ import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { listed, named } from '../words.ts';
 import { activityOf } from './activity-of.ts';
+import { ROUTE_KINDS } from './route-kinds.ts';
 
 /** The first of these hosts that the simulator cannot reach and a real cluster could. */
 export function noInternet(hosts: readonly string[], pod: Stored<Pod>, context: Investigation): Finding | undefined {
@@ -96,7 +97,7 @@ export function podsServing(object: Stored<KubeObject>, context: Investigation):
 
 function routedServices(object: Stored<KubeObject>, { objects }: Investigation): Stored<Service>[] {
   const ofIngress = object.kind === 'Ingress' ? ingressBackends(object) : [];
-  const ofRoute = object.kind === 'HTTPRoute' ? routeBackends(object) : [];
+  const ofRoute = ROUTE_KINDS.includes(object.kind) ? routeBackends(object) : [];
   return [...ofIngress, ...ofRoute].flatMap(({ service }) => objects.get<Service>(service) ?? []);
 }
 

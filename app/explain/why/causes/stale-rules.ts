@@ -1,6 +1,9 @@
-import type { ServiceFacts } from '../../../contracts/inspection/node-facts.ts';
+import type { RuleView } from '../../../contracts/inspection/index.ts';
+import { ifReadable, type NodeNetwork, type ServiceFacts } from '../../../contracts/inspection/node-facts.ts';
 import type { Service, Stored } from '../../../contracts/k8s/index.ts';
+import { groupBy } from '../../../shared/diagram/group-by.ts';
 import { compareRule, type RuleComparison } from '../../../shared/inside-node/compare/rule.ts';
+import { socket } from '../../../shared/inside-node/words.ts';
 import { kubectlLogs } from '../../../shared/kubectl.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { portsOf, proxyReadyAt } from '../../objects/service-facts.ts';
@@ -21,7 +24,7 @@ export function staleRules(
   return firstFinding(nodes, (node) => {
     const readyAt = proxyReadyAt(componentPods('kube-proxy', node, context));
     return firstFinding(ports, (port) => {
-      const comparison = compareRule(port, context.onNode('network', node), context.now, readyAt);
+      const comparison = compareRule(port, networkFor(port, node, context), context.now, readyAt);
       if (comparison.verdict !== 'differs' || instanceDown(node, context)) return undefined;
       const because = cannotUpdate(node, context) ?? hasNotUpdated(node, context);
       const summary = `Node ${node} has no current rule for ${named(service)}: ${worded(port, comparison)}.`;
@@ -29,6 +32,20 @@ export function staleRules(
       return because && about(service, summary, { because, onlyFrom: node, stillServes });
     });
   });
+}
+
+const rulesByNode = (): Map<string, Map<string, RuleView[]>> => new Map();
+
+/** A node's network with only the rules of this port, because a node has rules for every Service. */
+function networkFor(port: ServiceFacts, node: string, context: Investigation): NodeNetwork | undefined {
+  const network = context.onNode('network', node);
+  const rules = ifReadable(network?.rules);
+  if (!network || !rules) return network;
+  const known = context.index(rulesByNode);
+  const bySocket = known.get(node) ?? groupBy(rules, socket);
+  known.set(node, bySocket);
+  const sockets = port.nodePort ? [port, { address: '', port: port.nodePort }] : [port];
+  return { ...network, rules: sockets.flatMap((one) => bySocket.get(socket(one)) ?? []) };
 }
 
 function worded({ port, nodePort }: ServiceFacts, { difference, stale, missing }: RuleComparison): string {
