@@ -7,7 +7,11 @@ const ago = (minutes: number): string => new Date(Date.now() - minutes * 60_000)
 function restarted({ restartCount = 430, running = 7, lasted = 12, reason = 'Error', age = 5_000 } = {}): KubeObject {
   const terminated = { exitCode: 137, reason, startedAt: ago(running + lasted), finishedAt: ago(running) };
   const status = { restartCount, state: { running: { startedAt: ago(running) } }, lastState: { terminated } };
-  return podOf('tunnel', { status, metadata: { namespace: 'kube-system', creationTimestamp: ago(age) } });
+  return podOf('tunnel', {
+    container: { livenessProbe: { tcpSocket: { port: 80 } } },
+    status,
+    metadata: { namespace: 'kube-system', creationTimestamp: ago(age) },
+  });
 }
 
 test('between two restarts, a note has their count and the last reason, and is listed even for a system Pod', async () => {
@@ -20,16 +24,15 @@ test('between two restarts, a note has their count and the last reason, and is l
 });
 
 test.each([
-  [8, 'it failed its liveness probe'],
-  [50, 'Error'],
-])('with a kill by the liveness probe %i minutes ago, the reason is "%s"', async (minutes, reason) => {
-  const message = 'Container app failed liveness probe, will be restarted';
-  const kill = objectOf('Event', 'kill', {
-    message,
-    lastTimestamp: ago(minutes),
-    involvedObject: { uid: 'Pod/tunnel' },
-  });
-  expect((await whyAbout([restarted(), kill])).summary).toContain(`(${reason}, exit code 137)`);
+  ['Container app failed liveness probe, will be restarted', 8, true],
+  ['Container app failed liveness probe, will be restarted', 50, false],
+  ['Liveness probe failed: timeout', 8, true],
+  ['Liveness probe failed: timeout', 50, false],
+])('after the event "%s" %i minutes ago, naming the probe is %s', async (message, minutes, isNamed) => {
+  const involvedObject = { uid: 'Pod/tunnel', fieldPath: 'spec.containers{app}' };
+  const event = objectOf('Event', 'probe', { message, lastTimestamp: ago(minutes), involvedObject });
+  const { summary } = await whyAbout([restarted(), event]);
+  expect(summary.includes('exit code 137). The kubelet reports that it failed its liveness probe')).toBe(isNamed);
 });
 
 test.each([{ restartCount: 2 }, { running: 40 }, { lasted: 0.1 }, { lasted: 600 }, { reason: 'Unknown' }, { age: 50 }])(

@@ -2,10 +2,10 @@
 import { humanDuration } from '../../../base/k8s/age.ts';
 import type { ContainerStatus, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { eventTime } from '../../objects/object-index.ts';
-import { containerStatusesOf } from '../../objects/pods.ts';
+import { containersOf, containerStatusesOf } from '../../objects/pods.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
-import { killedBy } from './probes.ts';
+import { failingProbe, killedBy } from './probes.ts';
 
 const HOUR_MS = 3_600_000;
 const MIN_RESTARTS = 3;
@@ -31,7 +31,11 @@ function restartsOf(pod: Stored<Pod>, status: ContainerStatus, context: Investig
   const lastRunMs = context.ageMs(end.startedAt) - endedMs;
   if (lastRunMs > LONGEST_RUN_MS || context.ageMs(state.running.startedAt) >= RUN_SPREAD * lastRunMs) return undefined;
   const kill = killedBy('liveness', pod, { name }, context);
-  const wasKilled = kill && eventTime(kill) > Date.parse(end.startedAt ?? '');
-  const reason = `${wasKilled ? 'it failed its liveness probe' : end.reason}, exit code ${end.exitCode}`;
-  return `Note: Container ${name} of ${named(pod)} has been restarted ${restartCount} times. Its last run ended ${humanDuration(endedMs)} ago, after ${humanDuration(lastRunMs)} (${reason}).`;
+  const container = containersOf(pod.spec).find((one) => one.name === name);
+  // In a long loop, the rate limit drops the events of the kills before those of the failed probes.
+  const hasFailedProbe =
+    (kill && eventTime(kill) > Date.parse(end.startedAt ?? '')) ||
+    (container && failingProbe(pod, container, 'liveness', context, end.startedAt));
+  const probe = hasFailedProbe ? ' The kubelet reports that it failed its liveness probe.' : '';
+  return `Note: Container ${name} of ${named(pod)} has been restarted ${restartCount} times. Its last run ended ${humanDuration(endedMs)} ago, after ${humanDuration(lastRunMs)} (${end.reason}, exit code ${end.exitCode}).${probe}`;
 }
