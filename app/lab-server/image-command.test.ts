@@ -179,6 +179,15 @@ describe('stand-ins', { timeout: 60_000 }, () => {
     expect(await logOf('own')).toContain('[stand-in]');
   });
 
+  it("are not advised for a missing tag of the learner's own image", async () => {
+    await build('-t mine:v1', { Dockerfile: 'FROM busybox' });
+    await run('mine', pod({ image: 'mine:v2' }));
+    const limits = lab.cluster.capability('notSimulated').list();
+    expect(limits.find(({ unknownImage }) => unknownImage === 'mine:v2')?.remedy).toContain(
+      'lab image build -t mine:v2',
+    );
+  });
+
   it('do not block as an init container, a webhook or an APIService', async () => {
     const target = { namespace: 'hook', name: 'web', port: 80 };
     const rules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }];

@@ -61,7 +61,9 @@ export class Puller {
     if (own) return own.info.repoDigests[0]!;
     const found = this.#images.findPublic(reference);
     if (!found) {
-      const remedy = `If the name is right, \`lab image add ${reference}\` runs it as a stand-in.`;
+      const remedy = this.#hasBuiltOtherTag(reference)
+        ? `If the tag is right, build it with \`lab image build -t ${reference} FOLDER\`.`
+        : `If the name is right, \`lab image add ${reference}\` runs it as a stand-in.`;
       const isOnlyTagUnknown = this.#hasRepositoryOf(reference);
       this.#controls?.notSimulated.report({
         kind: 'image',
@@ -120,6 +122,14 @@ export class Puller {
     const { repository } = splitReference(reference);
     const ownNames = this.#controls?.images?.names() ?? [];
     return hasRepository(repository) || ownNames.some((name) => splitReference(name).repository === repository);
+  }
+
+  /** A stand-in would then replace the learner's own app. */
+  #hasBuiltOtherTag(reference: string): boolean {
+    const { repository } = splitReference(reference);
+    const images = this.#controls?.images;
+    const siblings = images?.names().filter((name) => splitReference(name).repository === repository) ?? [];
+    return siblings.some((name) => images?.find(name)?.image.standIn === undefined);
   }
 
   async #receive(name: string, sizeBytes: number): Promise<void> {
