@@ -182,7 +182,7 @@ export class Grader {
     };
     const isConstraint = step.constraints.includes(check);
     const outcome = await this.#run(key, check, { ...context, memory, reportProgress, isConstraint });
-    const outage = outcome.passed ? undefined : outageOf(check, context);
+    const outage = outcome.passed ? undefined : outageOf(check, step.checks, context);
     const seen = outcome.passed || outage ? undefined : await withStateOfPods(outcome.seen, context);
     const result = { ...outcome, ...(outage && { outage }), ...(seen && { seen }) };
     const hint = result.passed ? undefined : await nearMiss(check, { ...context, memory });

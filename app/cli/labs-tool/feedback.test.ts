@@ -95,6 +95,16 @@ test.each([
   expect((await told()).join()).not.toContain('kubelet');
 });
 
+test.each([
+  [[], /^etcd is not running/],
+  [[{ id: 'off', component: { id: 'etcd', running: false } }], /^Tip: Try a write\./],
+])('an outage explains a request that was not seen, unless the step asks for it: %j', async (more, sentence) => {
+  const tried = { id: 'tried', trace: [{ label: 'never sent' }], failure_message: 'Try a write.' };
+  await open({ checks: [...more, tried] });
+  await stop('etcd');
+  expect((await told())[0]).toMatch(sentence);
+});
+
 test('a switch that was pressed in place of the right one is named', async () => {
   await open({ checks: [{ id: 'off', component: { id: 'kube-scheduler', running: false } }] });
   await told();

@@ -48,12 +48,17 @@ function needsControlPlane({ answer, component, machine, requested, loaded, onNo
   return !(answer ?? component ?? machine ?? requested ?? loaded);
 }
 
-/** Without these, the API serves nothing. */
-export function outageOf(check: Check, { cluster }: CheckContext): Outage | undefined {
+/**
+ * Without these, the API serves nothing.
+ * @param siblings the step's checks. What they ask to be tried during an outage does not fail because of it
+ */
+export function outageOf(check: Check, siblings: readonly Check[], { cluster }: CheckContext): Outage | undefined {
   const components = needsControlPlane(check) ? (cluster.capability('components')?.list() ?? []) : [];
-  return (['etcd', 'kube-apiserver'] as const).find((name) =>
+  const outage = (['etcd', 'kube-apiserver'] as const).find((name) =>
     components.some(({ id, running }) => id === name && !running),
   );
+  const isAskedFor = siblings.some(({ component }) => component?.running === false && component.id === outage);
+  return isAskedFor && check.trace ? undefined : outage;
 }
 
 function offByLearner({ cluster, isOffByPlan }: CheckContext): string[] {
