@@ -21,6 +21,7 @@ import { hidesDetails } from '../../course/run/check-view.ts';
 import { shownLine } from '../../course/run/solution.ts';
 import { figuresAreRight } from './figures/figure-jobs.ts';
 import { incidentsHaveHints } from './incident-hints-proof.ts';
+import { conditionsCanHold, nothingPromisesTime } from './feedback-proofs.ts';
 import { loginsComeFirst } from './login-proof.ts';
 
 export interface Surroundings {
@@ -213,6 +214,7 @@ export function textProofs(loaded: LoadedChapter, isInCourse = false): Readonly<
     ...(isInCourse ? { 'commands name their machine': () => warningsOf(loaded).map(formatProblem) } : {}),
     ...(isInCourse ? { 'logins come first': loginsComeFirst, 'incidents have hints': incidentsHaveHints } : {}),
     ...(isInCourse ? { 'failed checks say what they saw': failedChecksSpeak } : {}),
+    ...(isInCourse ? { 'conditions can hold': conditionsCanHold, 'no tip promises time': nothingPromisesTime } : {}),
     ...(isInCourse && followsStandard(loaded)
       ? { 'every step has a subject': stepsHaveSubjects, 'wrong answers get a reason': wrongAnswersGetReasons }
       : {}),

@@ -92,7 +92,7 @@ test.each([
   ],
   [
     "size(pods.filter(p, podOf(p, 'default', 'web') && ready(p))) == 9",
-    '1 Pod meets this at the moment. Pod `web-new-abcde` is not ready (CrashLoopBackOff).',
+    'This check counts 1 Pod. Pod `web-new-abcde` is not ready (CrashLoopBackOff).',
   ],
   ['poddisruptionbudgets.exists(b, b.spec.minAvailable == 9)', 'PodDisruptionBudget `any` has `minAvailable: 2`.'],
   [

@@ -84,6 +84,5 @@ export function countSighting(kind: string, count: number): Sighting {
   const fallback = `The number of ${pluralOf(kind)} that meet this is not right.`;
   // That none meets it only repeats that the check fails.
   if (count === 0) return { fallback: `No ${kind} meets this at the moment.` };
-  const detail = count > 1 ? `${count} ${pluralOf(kind)} meet this` : `1 ${kind} meets this`;
-  return { detail: `${detail} at the moment.`, about: kind, fallback };
+  return { detail: `This check counts ${count} ${count > 1 ? pluralOf(kind) : kind}.`, about: kind, fallback };
 }

@@ -37,11 +37,18 @@ function rulesOf(ingress: Ingress): string | undefined {
   return `${labelOf('Ingress', ingress)} in namespace ${code(ingress.metadata?.namespace ?? '')} sends ${listed(rules)}.`;
 }
 
-async function routesSighting(host: string | undefined, status: number, context: CheckContext): Promise<Sighting> {
+async function routesSighting(
+  url: URL,
+  host: string | undefined,
+  status: number,
+  context: CheckContext,
+): Promise<Sighting> {
   const list = async (kind: string): Promise<readonly Route[]> =>
     // A cluster without the gateway add-on serves no HTTPRoute.
     (await listObjects({ kind }, context).catch(() => [])) as readonly Route[];
-  const [ingresses, httpRoutes] = [await list('Ingress'), await list('HTTPRoute')];
+  // Any other port is a Gateway's.
+  const ingresses = url.port === '' ? await list('Ingress') : [];
+  const httpRoutes = await list('HTTPRoute');
   const serving = ingresses.filter((one) => serves(one, host));
   const routes = httpRoutes.filter((one) => serves(one, host));
   const objects = [...serving.map((one) => refOf('Ingress', one)), ...routes.map((one) => refOf('HTTPRoute', one))];
@@ -86,7 +93,7 @@ export async function targetSighting(
   );
   // The cluster's own proxy only passes the request on.
   if (service && isSystemNamespace(service.metadata?.namespace ?? ''))
-    return routesSighting(host, Number(outcome), context);
+    return routesSighting(url, host, Number(outcome), context);
   if (service) {
     const detail = typeof outcome === 'string' ? await forwarding(service, url, outcome, context) : '';
     return { objects: [refOf('Service', service)], detail };
