@@ -122,7 +122,7 @@ describe('a failed check gives nothing away', () => {
     [{ kind: 'Secret', metadata: { name: 'login' }, data: { word: 'other' } }, /c2VjcmV0|secret|other/],
   ])('of %j', async (assert, secret) => {
     const view = await viewOf({ assert }, false);
-    expect(view.seen).toMatch(/exists|different content/);
+    expect(view.seen).toMatch(/exists/);
     expect(JSON.stringify(view)).not.toMatch(secret);
   });
 

@@ -33,7 +33,6 @@ interface Review {
   readonly reason: string | undefined;
 }
 
-const MOST_BINDINGS = 2;
 const MOST_RULES = 3;
 const ALLOWED_BY = /allowed by (\w+Binding) "([^"/]+)(?:\/([^"]+))?" of (\w+) "([^"]+)"/;
 
@@ -77,7 +76,8 @@ async function whyDenied({ user, groups }: Review, context: CheckContext): Promi
     return user === (kind === 'ServiceAccount' ? `system:serviceaccount:${namespace ?? home}:${name}` : name);
   };
   const own = bindings.filter(({ subjects, metadata }) => subjects?.some((one) => isTheirs(one, metadata.namespace)));
-  const grants = await Promise.all(own.slice(0, MOST_BINDINGS).map((binding) => grantOf(binding, who, context)));
+  const others = own.length > 1 ? ` Older bindings name ${who} too.` : '';
+  const grant = own[0] ? (await grantOf(own[0], who, context)) + others : `No binding names ${who}.`;
   // The right name with another kind or namespace is somebody else.
   const names = [serviceAccountOf(user)?.name ?? user, ...groups];
   const namesakes = bindings
@@ -85,7 +85,7 @@ async function whyDenied({ user, groups }: Review, context: CheckContext): Promi
     .flatMap((binding) => (binding.subjects ?? []).map((subject) => ({ binding, subject })))
     .filter(({ subject }) => names.includes(subject.name))
     .map(({ binding, subject }) => `${labelOf(binding)} names ${subjectInWords(subject)}, which is somebody else.`);
-  return [...(own.length > 0 ? grants : [`No binding names ${who}.`]), ...namesakes.slice(0, 1)].join(' ');
+  return [grant, ...namesakes.slice(0, 1)].join(' ');
 }
 
 /** Undefined if nothing can be added to the API server's answer. */

@@ -103,7 +103,11 @@ test.each([
     "httproutes.exists(r, r.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'True'))",
     'HTTPRoute `web` reports `Accepted: False` (`NoParent`).',
   ],
-  [ofSecret("s.data.word == '9'"), 'In Secret `login`, `word` has different content.'],
+  [ofSecret("s.data.wort == '9'"), 'Secret `login` has only the key `word`.'],
+  [
+    ofNode("n.status.nodeInfo.kubeletVersion == 'v9' && !has(n.spec.unschedulable)"),
+    'Node `worker-1` reports `nodeInfo.kubeletVersion: v1.1`.',
+  ],
 ])('%s is told with the value that was found', (expression, detail) => {
   expect(celSighting(expression, OBJECTS).detail).toBe(detail);
 });
@@ -121,6 +125,7 @@ test.each([
     'a default, in the closest way',
     ofWeb("(d.spec.replicas == 0 || d.spec.replicas == 2 && d.spec.strategy.type == 'Recreate')"),
   ],
+  ["in a Secret's data", ofSecret("s.data.word == '9'")],
   ["in a Secret's annotation", ofSecret("s.metadata.annotations.copy == '9'")],
   ['of an object that may not be meant', 'deployments.exists(d, d.spec.replicas == 9)'],
 ])('a field that is %s is left out', (_, expression) => {

@@ -91,9 +91,9 @@ function culpritSighting(loop: Loop, scope: Scope, wanted: boolean): Sighting {
   const mustNotExist = !wanted && parts.every((part) => identityIn(part, scope));
   const unwanted = unwantedSighting(kind, culprit.value as Found, mustNotExist);
   if (mustNotExist || (culprit.value as Found).metadata?.deletionTimestamp) return unwanted;
-  const { detail, isSetting = false } = sightingOf(loop.body, loop.bind(culprit), wanted);
+  const { detail, isValue = false } = sightingOf(loop.body, loop.bind(culprit), wanted);
   const { about: _about, ...open } = unwanted;
-  return detail ? { ...open, detail, isSetting } : unwanted;
+  return detail ? { ...open, detail, isValue } : unwanted;
 }
 
 function loopSighting(loop: Loop, scope: Scope, wanted: boolean): Sighting {

@@ -69,7 +69,7 @@ function labelsDetail(field: Field): string | undefined {
 function dataDetail({ kind, object, steps: [, key] }: Field, value: unknown): string | undefined {
   const label = labelOf(kind, object);
   if (key && typeof value === 'string') {
-    if (kind === 'Secret' || value.trim().includes('\n')) return `In ${label}, ${code(key)} has different content.`;
+    if (kind === 'Secret' || value.trim().includes('\n')) return undefined;
     return `In ${label}, ${code(key)} is ${value.trim() ? code(value) : 'empty'}.`;
   }
   const keys = Object.keys(valueAt(object, ['data']) ?? {});
@@ -109,14 +109,14 @@ export function fieldSighting(field: Field, ...values: unknown[]): Sighting {
   const [part = '', inner = ''] = steps;
   const plain = mismatchSighting(kind, object as Found, part);
   if (steps.length === 0 || UNTOLD_KINDS.includes(kind)) return plain;
-  const told = (detail: string | undefined): Sighting =>
-    detail ? { ...plain, detail, isSetting: part !== 'status' } : plain;
+  const told = (detail: string | undefined, isValue = false): Sighting =>
+    detail ? { ...plain, detail, isValue } : plain;
   if (part === 'status' && kind === 'Pod' && (inner === 'phase' || !isReady(object)))
     return told(podSighting(object).detail);
   if (part === 'status' && kind === 'Deployment' && /[rR]eplicas$|Generation$/.test(inner))
     return told(rolloutSighting(object as Deployment).detail);
   if (part === 'status' && steps.includes('conditions')) return told(conditionDetail(field));
   if (steps.join('.').includes('metadata.labels'))
-    return { ...told(labelsDetail(field)), isSetting: valueAt(object, steps) !== undefined };
-  return told(part === 'data' ? dataDetail(field, values[0]) : valuesDetail(field, values));
+    return told(labelsDetail(field), valueAt(object, steps) !== undefined);
+  return told(part === 'data' ? dataDetail(field, values[0]) : valuesDetail(field, values), inner !== 'phase');
 }

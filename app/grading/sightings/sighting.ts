@@ -9,8 +9,8 @@ export interface Sighting {
   readonly symptom?: string;
   /** It takes the symptom's place when nothing is hidden. */
   readonly detail?: string;
-  /** The detail tells a setting, which says more than the state that follows from it. */
-  readonly isSetting?: boolean;
+  /** The detail tells a field's value, which says more than a state such as "not ready". */
+  readonly isValue?: boolean;
   /** What the detail is about. Unless the task or the check's name mentions it, finding that out may be the exercise. */
   readonly about?: string;
   /** The objects that were read, or that a request was sent to. */
@@ -43,7 +43,7 @@ export function sightingOfObserved(observed: string): Sighting {
 export function mostTelling([first = {}, ...others]: readonly Sighting[]): Sighting {
   const all = [first, ...others];
   // What follows a missing object is no news.
-  const best = first.about ? first : (all.find((one) => one.isSetting) ?? all.find((one) => one.detail) ?? first);
+  const best = first.about ? first : (all.find((one) => one.isValue) ?? all.find((one) => one.detail) ?? first);
   const { symptom, fallback = best.fallback, objects = [] } = first;
   const { symptom: _symptom, ...found } = best;
   const read = [...new Set([...(best.objects ?? []), ...objects])];

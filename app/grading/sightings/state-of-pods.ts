@@ -21,7 +21,7 @@ export async function withStateOfPods(
   context: CheckContext,
 ): Promise<Sighting | undefined> {
   const { kind, namespace = '', name = '' } = seen?.objects?.[0] ?? {};
-  if (!seen?.detail || seen.isSetting || kind !== 'Deployment') return seen;
+  if (!seen?.detail || seen.isValue || kind !== 'Deployment') return seen;
   const pod = await unreadyPod(namespace, name, context).catch(() => undefined);
   return pod ? { ...seen, detail: `${seen.detail} One of its newest Pods ${podState(pod)}.` } : seen;
 }
