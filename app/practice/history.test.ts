@@ -5,9 +5,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Attempt } from '../contracts/practice/index.ts';
 import { emptyChapter, Progress } from '../course/index.ts';
 import { PracticeHistory } from './history.ts';
+import { taskEvidence } from './today/other-evidence.ts';
 import { exportProgress, importProgress } from './transfer.ts';
 
 const first: Attempt = { task: 'a', seed: 1, at: 10, score: 0.5, source: 'practice', help: 'feedback' };
+const unclear: Attempt = { ...first, isUnclear: true };
 const second: Attempt = { task: 'b', seed: 2, at: 20, score: 1, source: 'exam', help: 'none' };
 
 function saved(...attempts: Attempt[]) {
@@ -71,4 +73,14 @@ test('an export with a damaged history changes nothing', () => {
   });
   expect(() => importProgress(text, { ...nothingElse, progress, history: open() })).toThrow('Nothing was imported');
   expect(progress.get('a')).toEqual(emptyChapter());
+});
+
+test.each([
+  ['nothing else', [], []],
+  ['the right answer', [{ ...first, score: 1 }], []],
+  ['a wrong answer', [first], ['miss']],
+  ['a wrong answer, an unclear one and the right one', [first, unclear, { ...first, score: 1 }], ['helped']],
+])('an unclear answer sets no skill back by itself, when it is followed by %s', (_what, later, results) => {
+  const { attempts } = saved(unclear, ...later).open();
+  expect(taskEvidence(attempts, [{ id: 'skill', tasks: ['a'] }]).map(({ result }) => result)).toEqual(results);
 });

@@ -16,6 +16,7 @@ const FORMAT: RecordFormat<Attempt> = {
     score: z.number().min(0).max(1),
     source: z.enum(['practice', 'exam']),
     help: z.enum(HELP_LEVELS),
+    isUnclear: z.boolean().optional(),
   }),
 };
 
@@ -72,8 +73,12 @@ export class PracticeHistory {
     const known = this.#attempts.get(keyOf(attempt));
     if (known?.score === 1) return;
     const { at, score, help } = known ?? attempt;
+    const { isUnclear, ...rest } = attempt;
+    // A real miss or a hint counts, whether it came before the unclear answer or after it.
+    const isOnlyUnclear = known ? known.isUnclear && (isUnclear === true || attempt.score === 1) : isUnclear;
     this.#attempts.set(keyOf(attempt), {
-      ...attempt,
+      ...rest,
+      ...(isOnlyUnclear && { isUnclear: true }),
       at: Math.max(at, attempt.at),
       score: Math.max(score, attempt.score),
       help: mostHelp(help, attempt.help),

@@ -23,7 +23,7 @@ const isFailing = ({ role, state }: CheckView): boolean => role !== 'answer' && 
 
 function toldOfAnswer({ verdict, feedback = '' }: Partial<QuestionView> = {}): Told[] {
   if (!verdict || verdict === 'pending') return [];
-  const word = verdict === 'right' ? 'Correct.' : 'Not quite.';
+  const word = { right: 'Correct.', wrong: 'Not quite.', unclear: '' }[verdict];
   return [{ heading: 'The answer', lines: [`${word} ${markdownOf(feedback)}`.trim()] }];
 }
 

@@ -194,6 +194,17 @@ test('a first answer that is right scores, also when Why is asked afterwards', a
   expect(run.view().drills[0]!.score).toEqual([{ domain: 'Components', mended: 1, total: 1 }]);
 });
 
+test('a typed answer that is not understood costs no score, and a wrong one does', async () => {
+  const checks = pool
+    .find(({ id }) => id === 'scheduler')!
+    .checks.map((check) => (check.answer ? { ...check, answer: { ...check.answer, kind: 'text' as const } } : check));
+  const run = await start('scheduler', { checks });
+  const unclear = await run.answer('search-1', 'whatever picks the nodes');
+  expect(unclear.steps[0]!.question?.verdict).toBe('unclear');
+  expect(unclear.drills[0]!.calls[0]!.wasHelped).toBeFalsy();
+  expect((await run.answer('search-1', 'etcd')).drills[0]!.calls[0]!.wasHelped).toBe(true);
+});
+
 test('hints open one at a time and cost the score, and other help neither opens nor closes one', async () => {
   const run = await start('scheduler', { hints: ['Where to look.', 'The command.'] });
   expect(run.countHelp('search-1').steps[0]).toMatchObject({ hints: [], hintsTotal: 2 });

@@ -261,8 +261,11 @@ export interface QuestionView {
   readonly given?: string | readonly string[];
   /** The positions of `given` that do not match their label. */
   readonly wrongMatches?: readonly number[];
-  /** `pending`: the answer depends on a cluster state that is not there yet. */
-  readonly verdict?: 'right' | 'wrong' | 'pending';
+  /**
+   * `pending`: the answer depends on a cluster state that is not there yet.
+   * `unclear`: it was not understood, as `feedback` says, and counts for nothing.
+   */
+  readonly verdict?: 'right' | 'wrong' | 'pending' | 'unclear';
 }
 
 export interface QuizView {

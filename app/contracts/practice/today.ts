@@ -67,8 +67,8 @@ export interface TodayOverview {
 }
 
 export interface RepOutcome {
-  /** `helped`: passed with Why or a power switch. */
-  readonly result: 'pass' | 'helped' | 'miss';
+  /** `helped`: passed with Why or a power switch. `met`: its answers were not understood, so it does not count. */
+  readonly result: 'pass' | 'helped' | 'miss' | 'met';
   readonly reason?: 'gave-up' | 'wrong' | undefined;
   readonly seconds: number;
   /** What was wrong with the learner's work when they gave up. */

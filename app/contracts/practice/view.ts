@@ -34,6 +34,8 @@ export interface TaskCheckView extends CheckView {
   readonly points: number;
   /** Of a constraint that costs these points, and not all, when it is broken. */
   readonly deduction?: number;
+  /** Of a typed answer that was not understood. */
+  readonly isUnclear?: boolean;
 }
 
 export interface TaskResult {
@@ -65,4 +67,6 @@ export interface Attempt {
   readonly score: number;
   readonly source: 'practice' | 'exam';
   readonly help: Help;
+  /** It fell short only through an answer that was not understood, so it says nothing against a skill. */
+  readonly isUnclear?: boolean | undefined;
 }

@@ -28,7 +28,7 @@ import { layOutProject } from '../project-files.ts';
 import { changesCluster, chapterOn } from '../simulator-only-steps.ts';
 import { layOutFiles } from '../workspace.ts';
 import { CheckLoop } from './check-loop.ts';
-import { Grader } from '../../grading/grader.ts';
+import { Grader, type Grade } from '../../grading/grader.ts';
 import { HiddenSetupError, isActive, Scene, type StateOf } from '../../grading/scene.ts';
 import { settle } from '../../grading/settle.ts';
 import type { RunLine } from './solution.ts';
@@ -268,10 +268,10 @@ export class ChapterRun implements Disposable {
     const step = this.step(id);
     const before = this.#progressOf(id);
     if (repeatsEarlierAnswer(step, before, given)) return this.view();
-    const isRight = await this.#isRight(step, given);
+    const { passed: isRight, unclear } = await this.#gradeAnswer(step, given);
     const kept = typeof given === 'string' ? given : [...given];
     // The reason against a wrong answer is a hint, so that an incident cannot be scored by trying every answer.
-    const help = this.#incidents.includes(step) && withOtherHelp(this.#progressOf(id));
+    const help = !unclear && this.#incidents.includes(step) && withOtherHelp(this.#progressOf(id));
     this.#updateStep(id, isRight ? afterRightAnswer(step, before, kept) : { given: kept, isRight, ...help });
     return this.check();
   }
@@ -582,15 +582,15 @@ export class ChapterRun implements Disposable {
     const before = this.#progressOf(step.id);
     const { given, isRight } = before;
     if (isRight || !this.#asBegun(step).checks.some((check) => check.answer)) return true;
-    if (given === undefined || !(await this.#isRight(step, given, keptLists))) return false;
+    if (given === undefined || !(await this.#gradeAnswer(step, given, keptLists)).passed) return false;
     this.#updateStep(step.id, afterRightAnswer(step, before, given));
     return this.#progressOf(step.id).isRight === true;
   }
 
-  async #isRight(step: Step, given: string | readonly string[], keptLists?: KeptLists): Promise<boolean> {
+  async #gradeAnswer(step: Step, given: string | readonly string[], keptLists?: KeptLists): Promise<Grade> {
     const check = openQuestion(step, this.#progressOf(step.id));
     if (!check) throw new OrreryError('no-question', `Step ${step.id} asks no question.`);
-    return (await this.grader.grade(step, check, { ...this.context(step), given, keptLists })).passed;
+    return this.grader.grade(step, check, { ...this.context(step), given, keptLists });
   }
 
   async #close(step: Step, state: 'done' | 'skipped'): Promise<void> {

@@ -173,6 +173,7 @@ export function questionView(
     return { ...base, given, verdict: 'right', ...(spec.why ? { feedback: inlineHtml(spec.why) } : {}) };
   if (!grade || grade.passed) return { ...base, given };
   if (grade.error || (spec.correctCel && state === 'open' && !isActive)) return { ...base, given, verdict: 'pending' };
+  if (grade.unclear) return { ...base, given, verdict: 'unclear', feedback: inlineHtml(grade.unclear) };
   // A remark says what is wrong with the answer, and `otherwise` where to look.
   const exact = feedbackFor(spec, given);
   const remarks = exact === undefined || spec.kind === 'order' ? [exact ?? grade.hint, spec.otherwise] : [exact];

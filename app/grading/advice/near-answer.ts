@@ -11,6 +11,13 @@ function isMisspelling(given: string, right: string): boolean {
   return right.length > 5 && closest(lettersOf(given), [lettersOf(right)]) !== undefined;
 }
 
+export function isMisspeltPhrase(given: string, right: string): boolean {
+  const [typed, wanted] = [partsOf(given), partsOf(right)];
+  // A list of guesses must not reveal that the answer is among them.
+  if (given.includes(',') || typed.length < 2 || typed.length !== wanted.length) return false;
+  return isMisspelling(typed.join(' '), wanted.join(' '));
+}
+
 /** A nudge for a typed answer that is almost right. It never names the right one. */
 export function nearAnswer(given: string, rightAnswers: readonly string[]): string | undefined {
   const typed = partsOf(given);
@@ -23,7 +30,7 @@ export function nearAnswer(given: string, rightAnswers: readonly string[]): stri
     if (variable && given.trim() !== right && given.trim().toLowerCase() === right.toLowerCase())
       return 'Upper and lower case matter in this name.';
     if (isPhrase) {
-      if (typed.length === wanted.length && isMisspelling(typed.join(' '), wanted.join(' '))) return MISSPELT;
+      if (isMisspeltPhrase(given, right)) return MISSPELT;
       continue;
     }
     if (wanted.length < typed.length && wanted.every((part) => typed.includes(part)))

@@ -8,20 +8,11 @@ const list = (kind: string) =>
 const question = 'Which is it?';
 
 it.each([
-  ['CrashLoopBackOff', '3', 'number', 'The answer is one number.'],
-  ['1 or 3', '3', undefined, 'The answer is one number.'],
-  ['a while', '90s', 'duration', 'one length of time'],
   ['200', '<h1>Welcome</h1>', undefined, 'text, not a number'],
   ['1', 'sh', 'name', 'a name, not a number'],
-  ['database host', 'DB_HOST', 'name', 'one name, without spaces'],
-  ['etcd or kubelet', 'kubelet', 'name', 'Give one answer'],
-  ['etcd or scheduler', 'kubelet', 'name', 'Give one answer'],
-  ['kubectl logs api', 'DB_HOST', 'name', 'Run it in the terminal'],
   ['somewhere', '/etc/hosts', 'path', 'starts with `/`'],
   ['api', 'DB_HOST', 'name', '`api` is the name of a Deployment.'],
   ['worker-1', 'worker-2', 'name', 'There is a Node `worker-1`, but it is not the one'],
-  ['f256e5a1b2c3d   Running   nginx   0   9c1d07e4b6a55', 'f256e5a1b2c3d', 'name', 'only the part of the output'],
-  ['f2', 'f256e5a1b2c3d', 'name', 'at least 4 characters'],
   ['nodeNmae', 'nodeName', 'name', 'spelling'],
 ] as const)('says what is wrong with %s for %s', async (given, right, type, expected) => {
   const remark = await remarkOnAnswer(given, [right], { question, type }, list);

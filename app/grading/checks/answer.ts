@@ -1,4 +1,5 @@
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import { replyIfUnclear } from '../advice/unclear-answer.ts';
 import type { CheckContext, CheckType } from './check.ts';
 import { evaluateOver } from './expression.ts';
 import { hurriedLister, namesListedBeside } from './named-objects.ts';
@@ -21,20 +22,23 @@ export const answer: CheckType<'answer'> = {
   kind: 'answer',
   async run(spec, context) {
     const { given = '' } = context;
-    const passed = given.length > 0 && (await isRightHere(spec, given, context));
-    if (passed || !context.wantsFindings) return { passed, expected: '', observed: '' };
+    if (given.length === 0 && !context.wantsFindings) return { passed: false, expected: '', observed: '' };
     const right = await rightAnswers(spec, context);
+    const passed = given.length > 0 && (await isRightHere(spec, given, right, context));
+    const unclear = !passed && spec.kind === 'text' && replyIfUnclear(String(given), right, spec);
+    const verdict = { passed, ...(unclear && { unclear }) };
+    if (passed || !context.wantsFindings) return { ...verdict, expected: '', observed: '' };
     const expected = spec.kind === 'order' ? right.join(', ') : right[0]!;
-    return { passed, expected, observed: [given].flat().join(', ') || 'no answer' };
+    return { ...verdict, expected, observed: [given].flat().join(', ') || 'no answer' };
   },
 };
 
 async function isRightHere(
   spec: CheckSpecs['answer'],
   given: string | readonly string[],
+  right: readonly string[],
   context: CheckContext,
 ): Promise<boolean> {
-  const right = await rightAnswers(spec, context);
   if (!isRight(spec, given, right)) return false;
   if (spec.kind !== 'text' || !looksLikeOutput(String(given))) return true;
   // The answer's field turns a pasted listing into one line, so only the cluster can tell that it has several rows.

@@ -14,6 +14,9 @@ const SIGNS_OF_OUTPUT = [
 
 const ID = /^(?=[\da-f]{8})[\da-f-]{12,}$/;
 
+/** Such an ID can consist of digits alone. */
+export const HEX_ID = /^[\da-f]{8,}$/;
+
 /** Forms of a word in lower case. Two words of one form could answer the same question. */
 const FORMS = [
   ID,

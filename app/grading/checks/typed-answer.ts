@@ -1,5 +1,6 @@
 // Reads a typed answer as a teacher would: the form is forgiven, a wrong or hedged answer is not.
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import { NUMBER_WORDS, secondsPer, withDigits } from '../../shared/number-words.ts';
 import {
   hasForm,
   isLookalike,
@@ -23,18 +24,6 @@ const HEDGES = wordSet("not no never isn't aren't or nor either neither except t
 const QUALIFIERS = wordSet(
   'default pod po node service svc deployment deploy replicaset rs daemonset ds statefulset sts job cronjob configmap cm secret namespace ns storageclass sc pv pvc pdb role rolebinding serviceaccount sa ingress',
 );
-const NUMBER_WORDS =
-  'zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen twenty'.split(
-    ' ',
-  );
-const TENS = 'twenty thirty forty fifty sixty seventy eighty ninety'.split(' ');
-const SECONDS: readonly (readonly [RegExp, number])[] = [
-  [/^(ms|milliseconds?)$/, 0.001],
-  [/^(s|secs?|seconds?)$/, 1],
-  [/^(m|mins?|minutes?)$/, 60],
-  [/^(h|hrs?|hours?)$/, 3_600],
-  [/^(d|days?)$/, 86_400],
-];
 
 /** A name such as `DB_HOST`. Typed in another case it is another variable, so its case is not forgiven. */
 export const variableIn = (answer: string): string | undefined => /\b[A-Z][A-Z\d]*(?:_[A-Z\d]+)+\b/.exec(answer)?.[0];
@@ -90,15 +79,6 @@ function fieldOfPair(given: string, { question, type }: Question): string[] {
   return field ? [field] : [];
 }
 
-function withDigits(text: string): string {
-  return text.toLowerCase().replaceAll(/[a-z]+(-[a-z]+)?/g, (word) => {
-    const [tens = '', ones = 'zero'] = word.split('-');
-    if (TENS.includes(tens) && NUMBER_WORDS.includes(ones))
-      return String(20 + TENS.indexOf(tens) * 10 + NUMBER_WORDS.indexOf(ones));
-    return NUMBER_WORDS.includes(word) ? String(NUMBER_WORDS.indexOf(word)) : word;
-  });
-}
-
 /** The one number that the text states. A remark in brackets and the total in "2 of 3" do not count. */
 export function numberIn(text: string): number | undefined {
   const statement = withDigits(withoutTimes(text))
@@ -129,7 +109,6 @@ function isHedged(before: readonly string[], after: readonly string[]): boolean 
   return HEDGES.has(before.findLast(isTelling) ?? '') || after.find(isTelling) === 'or';
 }
 
-const secondsPer = (unit: string): number | undefined => SECONDS.find(([names]) => names.test(unit))?.[1];
 const askedUnit = (question: string): number | undefined =>
   secondsPer(/\b(?:many|in) (seconds|minutes|hours|days)\b/.exec(question)?.[1] ?? '');
 

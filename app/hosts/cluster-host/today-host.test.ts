@@ -35,6 +35,19 @@ function missedEarlier(host: TestHost, ...skills: string[]): void {
   writeFileSync(host.path('skills.json'), JSON.stringify({ version: 1, evidence }));
 }
 
+test('a rep asks once more after an unclear answer, and a second one ends it without changing the skill', async () => {
+  const host = newHost();
+  missedEarlier(host, 'find-pod-node');
+  await host.ask('workspace:open', { id: 'today' });
+  const { skills } = await host.ask('today:overview');
+  expect(await host.lab('answer', 'the', 'busy', 'one')).toContain('Give just the name');
+  expect(await repOf(host)).toMatchObject({ outcome: undefined, question: { verdict: 'unclear' } });
+  expect(await host.lab('answer', 'the', 'other', 'one')).toContain('does not count');
+  expect((await repOf(host)).outcome).toMatchObject({ result: 'met', rightAnswer: expect.stringMatching(/^worker/) });
+  expect(await host.ask('today:round')).toMatchObject({ results: [{ result: 'met' }] });
+  expect((await host.ask('today:overview')).skills).toEqual(skills);
+});
+
 test('a round ticks itself, survives a kill, keeps no cluster and travels in an export', async () => {
   const host = newHost();
   await expect(host.ask('workspace:open', { id: 'today' })).rejects.toThrow('nothing to recall');
@@ -67,6 +80,7 @@ test('a round ticks itself, survives a kill, keeps no cluster and travels in an 
   expect(await host.kubectl('get', 'deployments', '-o', 'name')).toBe('');
   await expect(host.ask('today:give-up', { key: first.key })).rejects.toThrow('no longer open');
   expect(await host.lab('step')).toContain('Question: ');
+  expect(await host.lab('answer', 'my', 'guess')).toContain('You can answer once more.');
   expect(await host.lab('answer', 'control-plane')).toBe('Not quite.\n');
   expect(await host.lab('answer', 'worker-1')).toContain('Only the first answer counts');
   const { outcome } = await repOf(host);

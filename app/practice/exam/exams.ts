@@ -5,6 +5,7 @@ import { Emitter, Turns, type Disposable } from '../../base/lifecycle/index.ts';
 import { ATTEMPTS_WITH_CLUSTERS, EXAM_MINUTES, type ExamTaskRef } from '../../contracts/ipc/exams.ts';
 import type { ExamId, TaskResult } from '../../contracts/practice/index.ts';
 import type { PracticeHistory, TaskLibrary } from '../index.ts';
+import { outcomeOf } from '../tasks/score.ts';
 import type { AttemptStore } from './attempt-store.ts';
 import { ATTEMPT_VERSION, attemptSchema, canRegrade, needsGrading, type Attempt, type AttemptTask } from './attempt.ts';
 import { drawExam } from './draw.ts';
@@ -235,7 +236,7 @@ export class Exams {
     }
     const at = attempt.endedAt ?? attempt.deadline;
     for (const { id: task, seed, result } of this.get(id).tasks) {
-      if (result) history.record({ task, seed, at, score: result.score, source: 'exam', help: 'none' });
+      if (result) history.record({ task, seed, at, ...outcomeOf(result), source: 'exam', help: 'none' });
     }
     this.#update(id, { state: 'finished' });
     await this.#freeOldClusters().catch((error: unknown) => warn('Old exam clusters could not be deleted', error));

@@ -1,9 +1,10 @@
 import type { Clock } from '../../base/clock/index.ts';
 import type { Sections } from '../../contracts/lab/reference.ts';
-import type { Answer, Help, TaskView } from '../../contracts/practice/index.ts';
+import type { Answer, Attempt, Help, TaskView } from '../../contracts/practice/index.ts';
 import { mostHelp } from '../most-help.ts';
 import type { PracticeHistory } from '../history.ts';
 import { canMaster, isDue, scheduledStanding } from '../mastery/standing.ts';
+import { outcomeOf } from '../tasks/score.ts';
 import type { TaskRun } from '../tasks/task-run.ts';
 import type { Learner } from '../today/learner.ts';
 import { writeSession, type SavedSession } from './saved-session.ts';
@@ -69,7 +70,7 @@ export class TaskSession {
     const result = await this.#options.run.grade(this.#saved.answer, { onAmended: () => (isAmended = true) });
     if (this.#isSolved) return;
     const help = mostHelp(this.#saved.help, result.score < 1 || isAmended ? 'feedback' : 'none');
-    this.#record(result.score, help);
+    this.#record(outcomeOf(result), help);
     this.#update({ result, help, checkCount: this.#saved.checkCount + 1 });
   }
 
@@ -103,13 +104,13 @@ export class TaskSession {
   #useHelp(used: Help, change: Partial<SavedSession>): void {
     if (this.#isSolved) return this.#update(change);
     const help = mostHelp(this.#saved.help, used);
-    this.#record(0, help);
+    this.#record({ score: 0 }, help);
     this.#update({ ...change, help });
   }
 
-  #record(score: number, help: Help): void {
+  #record(outcome: Pick<Attempt, 'score' | 'isUnclear'>, help: Help): void {
     const { history, clock } = this.#options;
-    history.record({ task: this.id, seed: this.#saved.seed, at: clock.now(), source: 'practice', score, help });
+    history.record({ task: this.id, seed: this.#saved.seed, at: clock.now(), source: 'practice', ...outcome, help });
   }
 
   #update(change: Partial<SavedSession>): void {

@@ -1,6 +1,6 @@
 import type { Check } from '../../contracts/lab/index.ts';
 import type { Task } from '../../contracts/lab/task.ts';
-import type { TaskCheckView, TaskResult } from '../../contracts/practice/index.ts';
+import type { Attempt, TaskCheckView, TaskResult } from '../../contracts/practice/index.ts';
 import { checkView } from '../../course/run/check-view.ts';
 import type { Results } from '../../grading/grader.ts';
 
@@ -18,6 +18,7 @@ export function scoreTask({ checks, constraints }: Pick<Task, 'checks' | 'constr
   const views: TaskCheckView[] = [
     ...checks.map((check) => ({
       ...checkView(check, check.answer ? 'answer' : 'goal', results.get(check.id)),
+      ...(results.get(check.id)?.unclear && { isUnclear: true }),
       points: check.points,
     })),
     ...constraints.map((check) => ({
@@ -28,4 +29,11 @@ export function scoreTask({ checks, constraints }: Pick<Task, 'checks' | 'constr
     })),
   ];
   return { score: points / maxPoints, points, maxPoints, checks: views };
+}
+
+/** What the history keeps of a result. */
+export function outcomeOf({ score, checks }: TaskResult): Pick<Attempt, 'score' | 'isUnclear'> {
+  const failed = checks.filter(({ state }) => state === 'failing');
+  const isUnclear = failed.length > 0 && failed.every((check) => check.isUnclear);
+  return { score, ...(isUnclear && { isUnclear }) };
 }

@@ -43,6 +43,8 @@ const model = fsrs({ maximum_interval: LONGEST_INTERVAL_DAYS, enable_fuzz: false
 const isRep = ({ round }: Evidence): boolean => round !== undefined;
 const isUnaided = ({ result, support = 'goal', source }: Evidence): boolean =>
   result === 'pass' && support === 'goal' && source !== 'quiz';
+/** A rep whose answers were not understood. It has its place in a round, and says nothing about its skill. */
+export const isUncounted = (evidence: Evidence): boolean => isRep(evidence) && evidence.result === 'met';
 /** Placement and mock exams also ask for what was never taught. A partial score does not say which skill earned it. */
 export const isProbeMiss = ({ source, result }: Evidence): boolean =>
   (source === 'placement' || source === 'exam') && result === 'miss';
@@ -69,7 +71,7 @@ function apply(evidence: Evidence, cards: Map<string, Card>, skills: readonly Co
   const card = cards.get(skill);
   // Nobody forgets what they have never learned.
   const isUntaught = !card && evidence.isNewcomersMiss;
-  if (isUntaught || (card && result === 'met')) return;
+  if (isUntaught || isUncounted(evidence) || (card && result === 'met')) return;
   cards.set(skill, reviewed(card, evidence));
   if (!isUnaided(evidence)) return;
   for (const id of skills.find((one) => one.id === skill)?.buildsOn ?? []) cards.set(id, credited(cards.get(id), day));

@@ -24,7 +24,8 @@ export function nextExamProbe(
 
   const asked = probes.map(({ skill }) => skill).filter(({ main, chapter }) => main && !BASICS.includes(chapter));
   const hasPassedNothing = !probes.some(({ isPassed }) => isPassed);
-  if (hasPassedNothing && asked.length >= EXAMS[exam].domains.length) return undefined;
+  const uncounted = probes.filter(({ skill, isUncounted }) => isUncounted && asked.includes(skill));
+  if (hasPassedNothing && asked.length - uncounted.length >= EXAMS[exam].domains.length) return undefined;
   // No rep could follow the last one to rule out a guess.
   const isLast = probes.length === EXAM_PLACEMENT_REPS - 1;
   const candidates = isLast ? open.filter((skill) => !isQuestion(skill)) : open;

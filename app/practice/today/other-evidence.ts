@@ -89,9 +89,10 @@ export function taskEvidence(
   attempts: readonly Attempt[],
   skills: readonly Pick<CourseSkill, 'id' | 'tasks'>[],
 ): Evidence[] {
-  return attempts.flatMap(({ task, seed, at, score, help, source }) => {
+  return attempts.flatMap(({ task, seed, at, score, help, source, isUnclear }) => {
     const solved = help === 'none' ? 'pass' : 'helped';
     const result = score < 1 ? 'miss' : solved;
+    if (isUnclear && result !== 'pass') return [];
     return skills
       .filter(({ tasks }) => tasks.includes(task))
       .map(({ id: skill }) => {

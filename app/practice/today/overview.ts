@@ -1,6 +1,6 @@
 import type { SkillView, TodayOverview } from '../../contracts/practice/index.ts';
 import { PLANNED_ROUNDS } from '../../shared/goals/what-if-rounds.ts';
-import { cardsOf, dueDay, isProbeMiss, stateOf } from './cards.ts';
+import { cardsOf, dueDay, isProbeMiss, isUncounted, stateOf } from './cards.ts';
 import { metChapters } from './daily.ts';
 import { weekOf } from './days.ts';
 import type { Evidence } from './evidence.ts';
@@ -29,7 +29,7 @@ export function skillViews({ skills, evidence, today }: Learner): SkillView[] {
   const cards = cardsOf(evidence, skills);
   const met = metChapters(skills, cards);
   const bySkill = new Map(skills.map(({ id }) => [id, [] as Evidence[]]));
-  for (const one of evidence) bySkill.get(one.skill)?.push(one);
+  for (const one of evidence) if (!isUncounted(one)) bySkill.get(one.skill)?.push(one);
   return skills.map(({ id, name, chapter, main, section, steps, needs, exams, rep, tasks }) => {
     const card = cards.get(id);
     const dueInDays = card && met.has(chapter) ? Math.max(0, dueDay(card, today) - today) : undefined;
@@ -48,7 +48,7 @@ function sincePlacement(
     const taught = skills.filter((skill) => skill.chapter === chapter);
     const reps = evidence.filter(({ round, skill }) => round !== undefined && taught.some(({ id }) => id === skill));
     const probe = reps.findLastIndex(({ source, result }) => source === 'placement' && result === 'pass');
-    const later = reps.slice(probe + 1);
+    const later = reps.slice(probe + 1).filter((one) => !isUncounted(one));
     const missed = taught.find(({ id }) => later.findLast(({ skill }) => skill === id)?.result === 'miss');
     return { chapter, at: reps[probe]?.at ?? 0, missedSkill: missed?.name };
   });

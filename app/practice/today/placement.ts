@@ -17,6 +17,8 @@ export interface Probe {
   readonly isPassed: boolean;
   /** An exam's placement trusts no single answer to a question, since many offer choices. */
   readonly isForExam?: boolean;
+  /** Its answers were not understood. Its chapter gets no verdict, and is left to a later placement. */
+  readonly isUncounted?: boolean;
 }
 
 /** By chapter: whether the learner knows it. A chapter that was not asked about has no entry. */
@@ -24,6 +26,9 @@ export type Verdicts = ReadonlyMap<string, boolean>;
 
 export const isQuestion = ({ sort }: CourseSkill): boolean => sort === 'predict' || sort === 'read';
 const isGuessable = ({ sort }: CourseSkill): boolean => sort === 'predict';
+
+const isUndecided = (chapter: string, probes: readonly Probe[]): boolean =>
+  probes.some(({ skill, isUncounted }) => isUncounted && skill.chapter === chapter);
 
 /** A pass that may have been a guess needs a second one. */
 export function verdictsOf(skills: readonly CourseSkill[], probes: readonly Probe[]): Verdicts {
@@ -33,7 +38,7 @@ export function verdictsOf(skills: readonly CourseSkill[], probes: readonly Prob
     const isKnown = asked.every(({ isPassed }) => isPassed);
     const mayBeGuess = isForExam ? isQuestion(skill) : isGuessable(skill);
     const isInDoubt = isKnown && asked.length === 1 && mayBeGuess && probeOf(skill.chapter, skills, probes);
-    if (!isInDoubt) verdicts.set(skill.chapter, isKnown);
+    if (!isInDoubt && !isUndecided(skill.chapter, probes)) verdicts.set(skill.chapter, isKnown);
   }
   return verdicts;
 }
@@ -59,7 +64,7 @@ export function nextProbe(
 ): CourseSkill | undefined {
   if (probes.length >= PLACEMENT_REPS) return undefined;
   function hasEnded(track: string): boolean {
-    const asked = probes.filter(({ skill }) => skill.track === track);
+    const asked = probes.filter(({ skill, isUncounted }) => skill.track === track && !isUncounted);
     return asked.length - 1 - asked.findLastIndex(({ isPassed }) => isPassed) >= MISSES_TO_LEAVE;
   }
   const next = openIdeas(skills, probes, earlier).find(
@@ -76,7 +81,7 @@ export function openIdeas(skills: readonly CourseSkill[], probes: readonly Probe
   const unknown = ideas.filter(({ chapter }) => !earlier.get(chapter));
   const open = [unasked, unknown].find(({ length }) => length > 0) ?? ideas;
   const verdicts = verdictsOf(skills, probes);
-  return open.filter(({ chapter }) => !verdicts.has(chapter));
+  return open.filter(({ chapter }) => !verdicts.has(chapter) && !isUndecided(chapter, probes));
 }
 
 /** The chapter's main skill. To rule out a guess, one follows that builds on most of its others and cannot be guessed. */

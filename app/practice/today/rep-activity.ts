@@ -136,7 +136,7 @@ export class RepActivity implements Activity {
     if (attempt.hasEnded) throw new Error('this rep has ended. Only the first answer counts.');
     await this.answer(typedAnswer(words, question));
     const asked = attempt.drawn.task.checks.find((check) => check.answer)!;
-    return this.#run.results.get(asked.id)?.passed ? 'Correct.' : 'Not quite.';
+    return attempt.replyToUnclearAnswer ?? (this.#run.results.get(asked.id)?.passed ? 'Correct.' : 'Not quite.');
   }
 }
 

@@ -8,14 +8,22 @@ import {
   type Support,
   type TaskResult,
 } from '../../contracts/practice/index.ts';
-import type { CheckView, Feedback, SolutionPart } from '../../contracts/lab/index.ts';
+import type { Check, CheckView, Feedback, SolutionPart } from '../../contracts/lab/index.ts';
 import { emptyStep } from '../../course/progress/progress.ts';
 import { solutionOf } from '../../course/run/solution.ts';
 import { questionView } from '../../course/run/views.ts';
-import type { Results } from '../../grading/grader.ts';
+import type { Grade, Results } from '../../grading/grader.ts';
 import type { DrawnRep } from '../reps/draw-rep.ts';
 import type { Evidence } from './evidence.ts';
 import { namesTheAnswer } from './remarks.ts';
+
+const ONCE_MORE = 'You can answer once more.';
+const NOT_COUNTED = 'Orrery did not understand that answer either. The rep has ended, and does not count.';
+
+interface UnclearAnswer {
+  readonly given: Answer;
+  readonly grade: Grade;
+}
 
 interface RepAttemptOptions {
   readonly drawn: DrawnRep;
@@ -43,6 +51,8 @@ export class RepAttempt {
   #seconds = 0;
   #wasHelped = false;
   #answer: Answer | undefined;
+  /** The one answer that was not understood, and that the learner may replace. */
+  #unclear: UnclearAnswer | undefined;
   #remarks: readonly Feedback[] = [];
   #end: (Pick<RepOutcome, 'result' | 'reason' | 'mistakes'> & { readonly grades: Results }) | undefined;
   #replay: SolutionReplay | undefined;
@@ -66,6 +76,11 @@ export class RepAttempt {
 
   get answer(): Answer | undefined {
     return this.#answer;
+  }
+
+  /** Markdown. Nothing, unless its latest answer was not understood. */
+  get replyToUnclearAnswer(): string | undefined {
+    return this.#end?.result === 'met' ? NOT_COUNTED : this.#toReplace?.grade.unclear;
   }
 
   /** Whether a change in the cluster can tick it. */
@@ -92,7 +107,7 @@ export class RepAttempt {
     return this.#wasHelped;
   }
 
-  /** The first answer is final. */
+  /** The first answer is final, unless it is not understood. */
   give(answer: Answer): void {
     this.#answer ??= answer;
   }
@@ -102,16 +117,24 @@ export class RepAttempt {
     const isPassed = checks.score === 1;
     const isWrong =
       this.#answer !== undefined && checks.checks.some(({ role, state }) => role === 'answer' && state !== 'passing');
+    const grade = this.#asked && grades.get(this.#asked.id);
     if (this.#end) {
       if (!isPassed || !this.isWatched) return;
       this.#isSolvedLate = true;
-    } else if (isPassed || isWrong || reason) {
-      const passed = this.#wasHelped ? 'helped' : 'pass';
-      const result = isPassed ? passed : 'miss';
-      this.#end = { result, reason: isPassed ? undefined : (reason ?? 'wrong'), mistakes: this.#remarks, grades };
-      this.#options.onEnd({ result, support: this.#support, seconds: this.#seconds });
-    } else return;
+    } else if (isPassed) this.#finish(this.#wasHelped ? 'helped' : 'pass', grades);
+    else if (reason) this.#finish('miss', grades, reason);
+    else if (grade?.unclear && this.#unclear) this.#finish('met', grades);
+    else if (grade?.unclear && this.#answer !== undefined) {
+      this.#unclear = { given: this.#answer, grade: { ...grade, unclear: `${grade.unclear} ${ONCE_MORE}` } };
+      this.#answer = undefined;
+    } else if (isWrong) this.#finish('miss', grades, 'wrong');
+    else return;
     this.#options.onChange();
+  }
+
+  #finish(result: RepOutcome['result'], grades: Results, reason?: RepOutcome['reason']): void {
+    this.#end = { result, reason, mistakes: this.#remarks, grades };
+    this.#options.onEnd({ result, support: this.#support, seconds: this.#seconds });
   }
 
   /** @param checks what the remarks are about */
@@ -135,9 +158,9 @@ export class RepAttempt {
   view(skill: SkillView): RepView {
     const { summary, statement, help, solution, task } = this.drawn;
     const end = this.#end;
-    const asked = task.checks.find((check) => check.answer);
-    const grade = asked && end?.grades.get(asked.id);
-    const answered = { ...emptyStep(), given: this.#answer as string | string[] | undefined, isRight: grade?.passed };
+    const asked = this.#asked;
+    const { given, grade } = this.#toReplace ?? { given: this.#answer, grade: asked && end?.grades.get(asked.id) };
+    const answered = { ...emptyStep(), given: given as string | string[] | undefined, isRight: grade?.passed };
     const parts = solutionOf({ solve: task.solve ?? [], checks: [] });
     return {
       key: this.key,
@@ -165,6 +188,14 @@ export class RepAttempt {
       replay: this.#replay,
       isSolvedLate: this.#isSolvedLate,
     };
+  }
+
+  get #toReplace(): UnclearAnswer | undefined {
+    return this.#end || this.#answer !== undefined ? undefined : this.#unclear;
+  }
+
+  get #asked(): Check | undefined {
+    return this.drawn.task.checks.find((check) => check.answer);
   }
 
   get #supportParts(): readonly SolutionPart[] {

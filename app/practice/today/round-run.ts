@@ -115,7 +115,7 @@ export class RoundRun {
     const skills = new Map(skillViews(learner).map((skill) => [skill.id, skill]));
     const results = resultsOf(this.round, learner.evidence).flatMap(({ skill: id, result }) => {
       const skill = skills.get(id);
-      return skill && result !== 'met' ? [{ skill, result }] : [];
+      return skill ? [{ skill, result }] : [];
     });
     const attempt = this.#attempt;
     const rep = attempt instanceof RepAttempt ? attempt.view(skills.get(attempt.drawn.summary.skill)!) : undefined;

@@ -3,7 +3,7 @@ import type { ExamId, Pair, RepSort, RoundMode, RoundRequest } from '../../contr
 import { plannedRound, SITUATION_MINUTES } from '../../shared/goals/what-if-rounds.ts';
 import { inFreeOrder, isOfSituation, isTwinDue, nextOf, recordsOf, skillOfPair } from '../what-if/choose.ts';
 import { listSituations } from '../what-if/listed-situations.ts';
-import { cardsOf } from './cards.ts';
+import { cardsOf, isUncounted } from './cards.ts';
 import type { CourseSkill } from './course-skills.ts';
 import { DAILY_REPS, planDaily } from './daily.ts';
 import type { Evidence } from './evidence.ts';
@@ -47,9 +47,10 @@ export const resultsOf = ({ id }: Pick<Round, 'id'>, evidence: readonly Evidence
 
 function probesOf(round: Round, { skills, evidence }: Learner): Probe[] {
   const isForExam = round.exam !== undefined;
-  return resultsOf(round, evidence).flatMap(({ skill: id, result }) =>
-    skills.filter((skill) => skill.id === id).map((skill) => ({ skill, isForExam, isPassed: result === 'pass' })),
-  );
+  return resultsOf(round, evidence).flatMap((one) => {
+    const outcome = { isForExam, isPassed: one.result === 'pass', isUncounted: isUncounted(one) };
+    return skills.filter(({ id }) => id === one.skill).map((skill) => ({ skill, ...outcome }));
+  });
 }
 
 /** A placement's recommendation follows its last rep. It stays finished, even if the course or the rules change. */

@@ -3,24 +3,19 @@
   import type { QuestionView } from '../../../app/contracts/lab/index.ts';
   import Button from '../../ui/Button.svelte';
   import { useSession } from '../../workspace/session.svelte.ts';
+  import { placeholderOf } from './answer-placeholder.ts';
   import Choices from './Choices.svelte';
   import Html from './Html.svelte';
   import Ordering from './Ordering.svelte';
   import PointAt from './PointAt.svelte';
   import { nameOf } from './pointing.ts';
 
-  const PLACEHOLDERS = {
-    number: 'A number',
-    duration: 'A duration, such as 90s',
-    // This type also compares addresses, labels and versions.
-    name: 'Your answer',
-    path: 'A path',
-    text: 'Your answer',
-  };
   const VERDICTS = {
     right: 'Correct.',
     wrong: 'Not quite.',
     pending: 'Saved. It will be checked when the cluster reaches this step.',
+    // Its feedback says it all.
+    unclear: '',
   };
 
   interface Props {
@@ -66,7 +61,8 @@
 
   function submit(event?: Event): void {
     event?.preventDefault();
-    if (!isLocked && text.trim() !== '') void send(text);
+    // In a rep, a double click would use up the second try.
+    if (!isLocked && text.trim() !== '' && verdict !== 'unclear') void send(text);
   }
 </script>
 
@@ -78,7 +74,7 @@
         class="ui-input"
         aria-labelledby={id}
         aria-invalid={verdict === 'wrong'}
-        placeholder={PLACEHOLDERS[question.type ?? 'text']}
+        placeholder={placeholderOf(question)}
         bind:value={() => text, (value) => (typed = value)}
         readonly={isLocked}
         maxlength="1000"
@@ -142,6 +138,9 @@
   }
   .wrong {
     color: var(--warn);
+  }
+  .unclear {
+    color: var(--ink);
   }
   .right {
     color: var(--good);

@@ -66,3 +66,14 @@ test('an unchecked order outlives its pane, and is the answer that is sent', asy
   await fireEvent.click(screen.getByRole('button', { name: 'Check the order' }));
   expect(onanswer).toHaveBeenCalledWith(['c', 'a', 'b']);
 });
+
+test('an unclear answer is not marked as wrong, and is sent again only once it has changed', async () => {
+  const feedback = 'Give just the number.';
+  const { onanswer } = show({ kind: 'text', prompt: 'How many?', given: 'a few', verdict: 'unclear', feedback }, 'few');
+  expect(screen.getByRole('status').textContent.trim()).toBe(feedback);
+  expect(screen.getByRole('textbox').getAttribute('aria-invalid')).toBe('false');
+  await fireEvent.click(screen.getByRole('button', { name: 'Answer' }));
+  await fireEvent.input(screen.getByRole('textbox'), { target: { value: '3' } });
+  await fireEvent.click(screen.getByRole('button', { name: 'Answer' }));
+  expect(onanswer.mock.calls).toEqual([['3']]);
+});

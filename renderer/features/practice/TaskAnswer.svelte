@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { QuestionView } from '../../../app/contracts/lab/index.ts';
   import type { Answer } from '../../../app/contracts/practice/index.ts';
+  import { requestForOneValue } from '../../../app/shared/answer-form.ts';
   import Prose from '../../ui/Prose.svelte';
+  import { placeholderOf } from '../lab/answer-placeholder.ts';
   import Html from '../lab/Html.svelte';
   import Ordering from '../lab/Ordering.svelte';
 
@@ -18,6 +20,8 @@
   let draft = $state.raw<Answer>();
   const shown = $derived(draft ?? answer);
   const options = $derived(question.options ?? []);
+  // From the form alone. If it were left out for what the matcher accepts, it would tell right from wrong.
+  const request = $derived(isLocked ? undefined : requestForOneValue(String(shown ?? ''), question));
 
   function change(value: Answer): void {
     draft = value;
@@ -40,13 +44,17 @@
     <input
       class="ui-input"
       aria-labelledby={id}
-      placeholder="Your answer"
+      aria-describedby="{id}-notice"
+      placeholder={placeholderOf(question)}
       autocomplete="off"
       spellcheck="false"
       maxlength="2000"
       value={shown ?? ''}
       oninput={({ currentTarget }) => change(currentTarget.value)}
     />
+    <div id="{id}-notice" role="status">
+      {#if request}<p>{request} Orrery may not understand anything else, and then gives no points for it.</p>{/if}
+    </div>
   {/if}
 </fieldset>
 
@@ -68,6 +76,11 @@
     gap: 8px;
     padding: 4px 0;
     accent-color: var(--accent);
+  }
+  p {
+    margin: 6px 0 0;
+    color: var(--muted);
+    font-size: var(--size-2);
   }
   .ui-input {
     width: 100%;

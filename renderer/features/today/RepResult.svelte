@@ -15,7 +15,7 @@
   import RepRemarks from './RepRemarks.svelte';
   import ResultIcon from './ResultIcon.svelte';
   import type { TodayState } from './today.svelte.ts';
-  import { replayText, returnText, timeText, verdictOf } from './words.ts';
+  import { NOT_UNDERSTOOD, replayText, returnText, timeText, verdictOf } from './words.ts';
 
   /** The journey has arrived by then. */
   const REPLAY_DELAY_MS = 800;
@@ -28,7 +28,7 @@
   }
   let { today, rep, outcome, chapter }: Props = $props();
   const { skill, result, solution } = $derived(outcome);
-  const isMiss = $derived(result === 'miss');
+  const isUnsolved = $derived(result === 'miss' || result === 'met');
   const isPlayed = $derived(rep.replay?.state === 'played');
   const isPlaying = $derived(rep.replay?.state === 'playing');
   const hasPicture = $derived(rep.sort !== 'read');
@@ -72,7 +72,7 @@
 </script>
 
 <section aria-label="Result">
-  <div class="verdict" class:miss={isMiss}>
+  <div class="verdict" class:miss={result === 'miss'} class:uncounted={result === 'met'}>
     <ResultIcon {result} size={20} />
     <div>
       <div class="line">
@@ -80,7 +80,7 @@
         <small>{[timeText(outcome.seconds), returnText(skill)].filter(Boolean).join(' · ')}</small>
       </div>
       <p>Skill: <Prose text={skill.name} /></p>
-      {#if chapter && isMiss}
+      {#if chapter && isUnsolved}
         <button type="button" class="link" onclick={readPassage}>
           <BookOpen size={14} /><span>
             Read it in the chapter: <Prose text={skill.section ?? chapter.title} />
@@ -89,10 +89,13 @@
       {/if}
     </div>
   </div>
-  {#if isMiss && rep.question}
+  {#if isUnsolved && rep.question}
     <p>
       {#if rep.question.given}You answered <code>{rep.question.given}</code>.{/if}
-      {#if rep.question.feedback}<Html inline html={rep.question.feedback} />{/if}
+      {#if result === 'met'}{NOT_UNDERSTOOD}{:else if rep.question.feedback}<Html
+          inline
+          html={rep.question.feedback}
+        />{/if}
     </p>
     {#if outcome.rightAnswer}<p>The answer is <strong><Prose text={outcome.rightAnswer} /></strong>.</p>{/if}
   {/if}
@@ -101,7 +104,7 @@
     <RepRemarks remarks={outcome.mistakes} isLive={false} />
   {/if}
   <RepRemarks remarks={laterRemarks} />
-  {#if isMiss || rep.sort === 'predict'}
+  {#if isUnsolved || rep.sort === 'predict'}
     <TaskSolution {solution} />
     {#if !hasPicture && rep.replay?.output}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -136,6 +139,9 @@
   }
   .miss {
     background: var(--warn-tint);
+  }
+  .uncounted {
+    background: var(--panel);
   }
   h2 {
     margin: 0;

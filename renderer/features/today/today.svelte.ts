@@ -154,7 +154,7 @@ export class TodayState {
     const { rep } = this;
     if (!rep?.outcome || rep.key === this.#offered) return;
     this.#offered = rep.key;
-    const isWanted = rep.outcome.result === 'miss' || rep.sort === 'predict';
+    const isWanted = ['miss', 'met'].includes(rep.outcome.result) || rep.sort === 'predict';
     if (isWanted && !rep.replay && (rep.question || this.#isShellIdle)) void this.replay();
   }
 

@@ -42,10 +42,14 @@ export const RESULT_WORDS: Readonly<Record<RepOutcome['result'], string>> = {
   pass: 'Passed',
   helped: 'Passed with help',
   miss: 'Missed',
+  met: 'Not counted',
 };
+
+export const NOT_UNDERSTOOD = 'Orrery did not understand your answer, so the skill stays as it was.';
 
 export function verdictOf({ result, reason }: RepOutcome, isQuestion: boolean): string {
   if (result === 'helped') return 'Done, with help';
+  if (result === 'met') return RESULT_WORDS.met;
   if (result === 'pass') return isQuestion ? 'Correct' : 'Done';
   return { wrong: 'Not quite', 'gave-up': 'Here is how' }[reason ?? 'wrong'];
 }

@@ -9,7 +9,7 @@ import type {
 import { feedbackHtml } from '../../../app/shared/feedback.ts';
 import { verdictText } from '../../features/practice/words.ts';
 import { PHASE_WORDS, scoreText, UNCOUNTED_WORDS } from '../../features/today/situation-words.ts';
-import { NEXT_SHORTCUT, verdictOf } from '../../features/today/words.ts';
+import { NEXT_SHORTCUT, NOT_UNDERSTOOD, verdictOf } from '../../features/today/words.ts';
 import { count } from '../../ui/format.ts';
 import type { Lesson } from './next-speech.ts';
 import { joined, sentenceOf, sentences } from './sentences.ts';
@@ -63,6 +63,7 @@ export function lessonOfRep({ key, number, title, statement, question, outcome }
     outcome &&
     joined([
       sentenceOf(verdictOf(outcome, question !== undefined)),
+      outcome.result === 'met' && NOT_UNDERSTOOD,
       ...outcome.mistakes.map(feedbackHtml).map(sentences),
       outcome.rightAnswer && sentenceOf(`The answer is ${outcome.rightAnswer}`),
       sentences(outcome.solution.explanation),
@@ -72,9 +73,10 @@ export function lessonOfRep({ key, number, title, statement, question, outcome }
   return lessonOf(key, numbered('Rep', number, round, title), task, result);
 }
 
-function spokenFailure({ name, role, finding, observed, tip }: TaskCheckView): string {
+function spokenFailure({ name, role, finding, observed, tip, isUnclear }: TaskCheckView): string {
+  const failure = role === 'constraint' ? 'Broken rule' : 'Not met';
   return joined([
-    `${role === 'constraint' ? 'Broken rule' : 'Not met'}: ${sentences(name)}`,
+    `${isUnclear ? 'No points' : failure}: ${sentences(name)}`,
     sentences(finding),
     observed && sentenceOf(`Found: ${observed}`),
     sentences(feedbackHtml({ tip })),
