@@ -53,7 +53,7 @@
       oninput={({ currentTarget }) => change(currentTarget.value)}
     />
     <div id="{id}-notice" role="status">
-      {#if request}<p>{request} Orrery may not understand anything else, and then gives no points for it.</p>{/if}
+      {#if request}<p>{request} An answer that Orrery does not understand earns no points.</p>{/if}
     </div>
   {/if}
 </fieldset>

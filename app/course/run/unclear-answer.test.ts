@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Check, CheckSpecs } from '../../contracts/lab/index.ts';
-import { emptyStep } from '../../course/progress/progress.ts';
-import { questionView } from '../../course/run/views.ts';
-import { answer } from '../checks/answer.ts';
-import type { CheckContext } from '../checks/check.ts';
+import { emptyStep } from '../progress/progress.ts';
+import { questionView } from './views.ts';
+import { answer } from '../../grading/checks/answer.ts';
+import type { CheckContext } from '../../grading/checks/check.ts';
 
 type Spec = CheckSpecs['answer'];
 
