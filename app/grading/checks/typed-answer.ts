@@ -80,7 +80,7 @@ function fieldOfPair(given: string, { question, type }: Question): string[] {
 }
 
 /** The one number that the text states. A remark in brackets and the total in "2 of 3" do not count. */
-export function numberIn(text: string): number | undefined {
+function numberIn(text: string): number | undefined {
   const statement = withDigits(withoutTimes(text))
     .replace(/\bnone\b/, '0')
     .replace(/(?<=\d.*)\([^)]*\)/, '')
@@ -113,7 +113,7 @@ const askedUnit = (question: string): number | undefined =>
   secondsPer(/\b(?:many|in) (seconds|minutes|hours|days)\b/.exec(question)?.[1] ?? '');
 
 /** `90`, `1m30s`, `1.5 minutes`. A bare number has the unit that the question asks for, or seconds. */
-export function secondsIn(text: string, question: string): number | undefined {
+function secondsIn(text: string, question: string): number | undefined {
   const parts = [...withDigits(text).matchAll(/(-?\d+(?:\.\d+)?) ?([a-z]*)/g)];
   let total: number | undefined;
   let previousUnit = Infinity;

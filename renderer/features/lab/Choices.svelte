@@ -32,7 +32,7 @@
 <!-- The second click of a double click could land on the next question. -->
 <ul>
   {#each options as option, index (index)}
-    {@const look = (option === given && verdict) || 'pending'}
+    {@const look = (option === given && verdict !== 'unclear' && verdict) || 'pending'}
     {@const Icon = ICONS[look]}
     <li class={look}>
       <button
