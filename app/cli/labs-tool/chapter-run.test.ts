@@ -121,7 +121,7 @@ it('remembers a broken rule until the step is reset, and rewinds ticks with the 
   }
   expect((await run.check()).steps[0]).toMatchObject({
     state: 'open',
-    checks: [{ state: 'passing' }, { needsReset: true, message: 'It was removed.' }],
+    checks: [{ state: 'passing' }, { needsReset: true, finding: 'It was removed.' }],
   });
 
   await run.resetStep('fix', noSolutions);
@@ -143,7 +143,9 @@ it('catches a fresh cluster up with old ticks, and shows no internal error', asy
   expect(run.view().setup).toEqual({ state: 'behind', message: expect.stringContaining('keeps your files') });
   await run.catchUp(() => perform({ patch: labelled({ disk: 'mine' }) }).then(() => 0));
   expect(await holds({ assert: labelled({ disk: 'mine' }) })).toBe(true);
-  expect((await run.check()).steps[1]!.checks).toEqual([{ id: 'odd', name: 'Odd', role: 'goal', state: 'failing' }]);
+  expect((await run.check()).steps[1]!.checks).toEqual([
+    { id: 'odd', name: 'Odd', role: 'goal', state: 'failing', finding: 'This is not true at the moment.' },
+  ]);
 });
 
 it('catches up the files that the learner has not changed, and leaves the others', async () => {

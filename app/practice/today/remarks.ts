@@ -24,7 +24,7 @@ export function remarksOn(checks: readonly CheckView[], atStart: readonly CheckV
     if (!isUnderway && !hasTried) return undefined;
     const found = hasChanged('seen') ? seen : `Found: ${quoted(observed ?? '')}`;
     return {
-      finding: hasTried && hasChanged('observed') ? `Not met: ${name}. ${found}` : `Not met: ${name}.`,
+      finding: hasTried && hasChanged('observed') ? `Not met: ${name}. <br>${found}` : `Not met: ${name}.`,
       ...(isUnderway && tip && { tip }),
     };
   }
