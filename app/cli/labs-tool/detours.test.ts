@@ -1,4 +1,5 @@
-// Steps of the course, reached by another route than the author's. `npm run labs -- grade` plays the same file.
+// Steps of the course, reached by another route than the author's, or with a slip.
+// `npm run labs -- grade` plays the same files.
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -7,7 +8,9 @@ import { Bench } from './bench.ts';
 import { gradeInChapter, readCases } from './grade.ts';
 import { simulated } from './ground.ts';
 
-const CASES = readCases(path.join(import.meta.dirname, 'samples/detours.json')).filter((one) => 'chapter' in one);
+const CASES = ['detours.json', 'slips.json']
+  .flatMap((file) => readCases(path.join(import.meta.dirname, 'samples', file)))
+  .filter((one) => 'chapter' in one);
 const TOOLS = {
   tools: path.resolve('.cache/tools'),
   labCommand: path.resolve('out/hosts/lab.mjs'),

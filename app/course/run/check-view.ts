@@ -81,7 +81,7 @@ function failure(check: Check, role: Role, grade: Grade, isHidden: boolean, sent
     inlineHtml(circumstances(grade, isHidden)),
     isRule && !grade.lacksWitness && words,
     // A remark takes the place of what was read, but not of the value that was found.
-    (remark ? grade.seen?.isValue && !isHidden : !(outage && error)) && sentence,
+    (remark ? (grade.seen?.isValue && !isHidden) || grade.hasNothingToJudge : !(outage && error)) && sentence,
     remark && inlineHtml(remark),
   ]);
   const tip = !isRule && !remark && !outage && wasJudged(grade) && words;

@@ -34,5 +34,5 @@ export async function judgeDocuments(
   variables: FileVariables['variables'],
 ): Promise<CheckResult> {
   const { seen, ...result } = await judgeCondition(expression, context, { name: 'the manifests', variables });
-  return { ...result, ...(seen?.isValue && { seen: { detail: `${where}, ${seen.detail}` } }) };
+  return { ...result, ...(seen?.isValue && { seen: { detail: `${where}: ${seen.detail}` } }) };
 }

@@ -21,7 +21,9 @@ function memoryOf(reference: string, { memory }: CheckContext): CheckContext['me
 
 function inWords({ gain: { step, chapter, check }, result }: Loss): string {
   const place = chapter ? `“${step}” in “${chapter}”` : `“${step}”`;
-  const { symptom, detail = symptom } = result.seen ?? sightingOfObserved(result.observed);
+  const { symptom, about, detail: found = symptom } = result.seen ?? sightingOfObserved(result.observed);
+  // A sentence that only names an object says less than the author's.
+  const detail = (about !== undefined || found === undefined ? check.seen : undefined) ?? found;
   const lost = `This held in the step ${place}, but does not now: ${withFullStop(check.name ?? check.id)}`;
   return detail ? `${lost} ${detail}` : lost;
 }

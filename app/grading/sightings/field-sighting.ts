@@ -37,7 +37,9 @@ function holderOf({ kind, object }: Field): string {
 /** `resources.limits.cpu`, and the list entry in which it stands. */
 function nameOf({ object, steps }: Field): [name: string, place: string] {
   const entry = steps.findLastIndex(isEntry);
-  const below = steps.slice(Math.max(entry, steps.lastIndexOf('spec'), steps[0] === 'status' ? 0 : -1) + 1);
+  const below = steps.slice(
+    Math.max(entry, ...['spec', 'status', 'metadata'].map((part) => steps.lastIndexOf(part))) + 1,
+  );
   if (entry < 0) return [below.join('.'), ''];
   const [list, name] = [steps[entry - 1]!, nameOfEntry(steps[entry]!)];
   if (below.length === 0) return [list, ''];
