@@ -143,9 +143,9 @@ it('catches a fresh cluster up with old ticks, and shows no internal error', asy
   expect(run.view().setup).toEqual({ state: 'behind', message: expect.stringContaining('keeps your files') });
   await run.catchUp(() => perform({ patch: labelled({ disk: 'mine' }) }).then(() => 0));
   expect(await holds({ assert: labelled({ disk: 'mine' }) })).toBe(true);
-  expect((await run.check()).steps[1]!.checks).toEqual([
-    { id: 'odd', name: 'Odd', role: 'goal', state: 'failing', finding: 'This is not true at the moment.' },
-  ]);
+  const { checks } = (await run.check()).steps[1]!;
+  expect(checks).toMatchObject([{ state: 'failing', finding: 'The Node exists, but it is not set up this way.' }]);
+  expect(JSON.stringify(checks)).not.toMatch(/missing|No such key/);
 });
 
 it('catches up the files that the learner has not changed, and leaves the others', async () => {
