@@ -67,7 +67,10 @@ test('a failed check offers Why on the object of its finding, once that is unhea
   await step.getByRole('button', { name: 'Check now' }).click();
   await expect(step).toContainText('There is no Pod solo');
   await expect(link).toHaveCount(0);
+  await window.terminal.type('kubectl run solo');
+  await expect(step).toContainText('Your last command failed');
   await window.terminal.type('kubectl run solo --image=nginx:none');
+  await expect(step).not.toContainText('Your last command failed');
   await window.settle(expect(link).toBeVisible());
   await link.click();
   await expect(window.page.getByRole('region', { name: 'Why' })).toContainText('nginx:none');

@@ -54,7 +54,9 @@ test('the finding comes first, then Why on its unhealthy object, and then the la
   await open({ checks: [RUNS] });
   await deploy('nginx:1.27', { nodeSelector: { disk: 'none' } });
   expect(await told()).toEqual([
-    'Deployment `web` asks for 1 Pod and has 1: 1 up to date, 0 available. One of its newest Pods is Pending, and has no node.',
+    expect.stringMatching(
+      /^Deployment `web` asks for 1 Pod .* has no node\. The scheduler reports: .*node affinity\/selector\.$/,
+    ),
     'Why? (Deployment web)',
     'Tip: It needs a ready Pod.',
   ]);
@@ -135,6 +137,29 @@ test.each([
   const [finding] = await told();
   expect(finding).toMatch(sentence);
   expect(finding).not.toContain('list');
+});
+
+test.each([
+  [{}, 'No binding in namespace `default` refers to Role `lister`.'],
+  [{ kind: 'Group', name: 'jane' }, 'names Group `jane`, which is somebody else.'],
+])('a new attempt is told, and not an older binding: %j', async (subject, sentence) => {
+  const access = { user: 'jane', verb: 'list', resource: 'pods', namespace: 'default', allowed: true };
+  await open({ checks: [{ id: 'may', access }] });
+  const version = 'rbac.authorization.k8s.io/v1';
+  const bind = (name: string, one: object) =>
+    create(version, 'RoleBinding', name, { roleRef: { kind: 'Role', name }, subjects: [one] });
+  await bind('older', { kind: 'User', name: 'jane' });
+  await bench.pass(5_000);
+  await create(version, 'Role', 'lister', { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['list'] }] });
+  if ('kind' in subject) await bind('lister', subject);
+  const [finding] = await told();
+  expect(finding).toContain(sentence);
+  expect(finding).not.toContain('older');
+});
+
+test('a request that must fail, and fails for another reason, says so', async () => {
+  await open({ checks: [{ id: 'closed', http: { url: 'http://none.default', fails: true, error: 'no answer' } }] });
+  expect((await told())[0]).toContain('failed for another reason');
 });
 
 test("a node's state can be a finding's condition, and a command can print what it found", async () => {

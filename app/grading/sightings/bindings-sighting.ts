@@ -78,14 +78,28 @@ async function whyDenied({ user, groups }: Review, context: CheckContext): Promi
   const own = bindings.filter(({ subjects, metadata }) => subjects?.some((one) => isTheirs(one, metadata.namespace)));
   const others = own.length > 1 ? ` Older bindings name ${who} too.` : '';
   const grant = own[0] ? (await grantOf(own[0], who, context)) + others : `No binding names ${who}.`;
+  const isNewer = (one: RbacObject): boolean => !own[0] || createdAt(one) > createdAt(own[0]);
   // The right name with another kind or namespace is somebody else.
   const names = [serviceAccountOf(user)?.name ?? user, ...groups];
-  const namesakes = bindings
+  const [namesake] = bindings
     .filter((binding) => !own.includes(binding))
     .flatMap((binding) => (binding.subjects ?? []).map((subject) => ({ binding, subject })))
-    .filter(({ subject }) => names.includes(subject.name))
-    .map(({ binding, subject }) => `${labelOf(binding)} names ${subjectInWords(subject)}, which is somebody else.`);
-  return [grant, ...namesakes.slice(0, 1)].join(' ');
+    .filter(({ subject }) => names.includes(subject.name));
+  const mistaken =
+    namesake && `${labelOf(namesake.binding)} names ${subjectInWords(namesake.subject)}, which is somebody else.`;
+  if (namesake && own[0] && isNewer(namesake.binding)) return mistaken!;
+  const unbound = (await list('Role', context)).find(
+    (role) =>
+      own[0] &&
+      isNewer(role) &&
+      !bindings.some(
+        ({ roleRef, metadata }) =>
+          roleRef?.name === role.metadata.name && metadata.namespace === role.metadata.namespace,
+      ),
+  );
+  if (unbound)
+    return `No binding in namespace ${code(unbound.metadata.namespace!)} refers to Role ${code(unbound.metadata.name)}.`;
+  return [grant, mistaken].filter(Boolean).join(' ');
 }
 
 /** Undefined if nothing can be added to the API server's answer. */

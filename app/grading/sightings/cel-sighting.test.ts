@@ -52,6 +52,8 @@ const OBJECTS = withIntegers({
   services: [object('web', { spec: { clusterIP: '10.0.0.1', ports: [{ port: 80, targetPort: 80 }] } })],
   secrets: [object('login', { data: { word: 'c2VjcmV0' } }, { annotations: { copy: 'c2VjcmV0' } })],
   configmaps: [object('settings', { data: { greting: 'hello' } })],
+  persistentvolumeclaims: [object('notes', { spec: { storageClassName: 'standart' }, status: { phase: 'Pending' } })],
+  jobs: [object('once', {}, { annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{}' } })],
   poddisruptionbudgets: [object('any', { spec: { minAvailable: 2 } })],
   httproutes: [object('web', { status: { conditions: [{ type: 'Accepted', status: 'False', reason: 'NoParent' }] } })],
 }) as Record<string, unknown>;
@@ -94,6 +96,10 @@ test.each([
     "size(pods.filter(p, podOf(p, 'default', 'web') && ready(p))) == 9",
     'This check counts 1 Pod. Pod `web-new-abcde` is not ready (CrashLoopBackOff).',
   ],
+  [
+    "persistentvolumeclaims.exists(c, c.status.phase == 'Bound')",
+    'PersistentVolumeClaim `notes` reports `phase: Pending`. It has `storageClassName: standart`.',
+  ],
   ['poddisruptionbudgets.exists(b, b.spec.minAvailable == 9)', 'PodDisruptionBudget `any` has `minAvailable: 2`.'],
   [
     "configmaps.exists(c, named(c, 'default', 'settings') && c.data.greeting == '9')",
@@ -124,6 +130,10 @@ test.each([
   [
     'a default, in the closest way',
     ofWeb("(d.spec.replicas == 0 || d.spec.replicas == 2 && d.spec.strategy.type == 'Recreate')"),
+  ],
+  [
+    "kubectl's own",
+    "jobs.exists(j, j.metadata.annotations['kubectl.kubernetes.io/last-applied-configuration'] == '9')",
   ],
   ["in a Secret's data", ofSecret("s.data.word == '9'")],
   ["in a Secret's annotation", ofSecret("s.metadata.annotations.copy == '9'")],

@@ -84,6 +84,7 @@ function isTold(field: Field, value: unknown): boolean {
   const { kind, steps } = field;
   const metadata = steps.indexOf('metadata');
   if (metadata >= 0 && !TOLD_METADATA.includes(steps[metadata + 1] ?? '')) return false;
+  if (steps.at(-1)?.startsWith('kubectl.kubernetes.io/')) return false;
   // An annotation can repeat a Secret's data.
   if (kind === 'Secret' && steps[0] !== 'type') return false;
   if (value === undefined || value === '' || UNTOLD_FIELD.test(steps.at(-1)!)) return false;
@@ -105,6 +106,13 @@ function valuesDetail(field: Field, values: readonly unknown[]): string | undefi
   return `${holder} ${isStatus ? 'reports' : 'has'} ${listed(pairs)}${place}.`;
 }
 
+/** A claim's phase is the same whatever it waits for, and its class is the usual reason. */
+function claimDetail(field: Field, values: readonly unknown[]): string {
+  const steps = ['spec', 'storageClassName'];
+  const storageClass = valuesDetail({ ...field, steps }, [valueAt(field.object, steps)]);
+  return [valuesDetail(field, values), storageClass?.replace(holderOf(field), 'It')].filter(Boolean).join(' ');
+}
+
 /** @param values several if no entry of a list has the right one in this field */
 export function fieldSighting(field: Field, ...values: unknown[]): Sighting {
   const { kind, object, steps } = field;
@@ -117,6 +125,7 @@ export function fieldSighting(field: Field, ...values: unknown[]): Sighting {
     return told(podSighting(object).detail);
   if (part === 'status' && kind === 'Deployment' && /[rR]eplicas$|Generation$/.test(inner))
     return told(rolloutSighting(object as Deployment).detail);
+  if (kind === 'PersistentVolumeClaim' && inner === 'phase') return told(claimDetail(field, values));
   if (part === 'status' && steps.includes('conditions')) return told(conditionDetail(field));
   if (steps.join('.').includes('metadata.labels'))
     return told(labelsDetail(field), valueAt(object, steps) !== undefined);

@@ -54,8 +54,9 @@ export function responseSighting(
 }
 
 export function failureSighting(url: string, spec: CheckSpecs['http'], error: string): Sighting {
+  const failed = spec.fails ? 'failed for another reason, so it shows nothing about this' : 'failed';
   return {
     symptom: spec.fails ? 'A test request failed, but not in the intended way.' : 'A test request did not get through.',
-    detail: withFullStop(`${requestTo(url, spec)} failed: ${error.replaceAll('`', "'")}`),
+    detail: withFullStop(`${requestTo(url, spec)} ${failed}: ${error.replaceAll('`', "'")}`),
   };
 }

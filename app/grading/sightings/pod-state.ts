@@ -6,13 +6,20 @@ export const isReady = ({ status }: Pod): boolean =>
 /** The reasons of a container that is on its way. */
 const STARTING = ['ContainerCreating', 'PodInitializing'];
 
+/** The scheduler's own count of its reasons, without what it says about preemption. */
+function schedulerReport({ status }: Pod): string {
+  const { message = '' } = status?.conditions?.find(({ type }) => type === 'PodScheduled') ?? {};
+  const [, reasons] = /nodes are available: (.*?)\.(?: |$)/.exec(message) ?? [];
+  return reasons ? `. The scheduler reports: ${reasons.replaceAll('`', "'")}` : '';
+}
+
 /** What follows "Pod `web`" in a sentence, in the words that `kubectl get pods` prints. */
 export function podState(pod: Pod): string {
   const { metadata, spec, status } = pod;
   if (metadata?.deletionTimestamp) return 'is terminating';
   if (isReady(pod)) return 'is running and ready';
   if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return `has ended (${status.phase})`;
-  if (spec && !spec.nodeName) return 'is Pending, and has no node';
+  if (spec && !spec.nodeName) return `is Pending, and has no node${schedulerReport(pod)}`;
   const containers = status?.containerStatuses ?? [];
   const init = status?.initContainerStatuses?.find(({ ready }) => !ready);
   const { state } = init ?? containers.find((one) => !one.state?.running) ?? {};

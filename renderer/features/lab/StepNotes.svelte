@@ -6,12 +6,13 @@
   import { useEditor } from '../editor/editor.ts';
   import { useLab } from './lab.svelte.ts';
 
-  /** What keeps the current step from passing, whatever its checks are: paused time, or a deleted file. */
-  let { step }: { step: string } = $props();
+  /** What keeps the current step from passing, whatever its checks are: paused time, a deleted file or a refused command. */
+  let { step, tellsFailure }: { step: string; tellsFailure: boolean } = $props();
   const editor = useEditor();
   const lab = useLab();
   const { bridge } = lab.host;
   let isPaused = $state(false);
+  let hasFailed = $state(false);
   let missing = $state.raw<readonly string[]>([]);
 
   // These fail while the cluster starts, and the next change or command asks again.
@@ -33,12 +34,16 @@
     findMissingFiles().catch(logDefect);
     const stops = [
       bridge.on('time:changed', ({ paused }) => (isPaused = paused)),
-      bridge.on('terminal:result', () => void findMissingFiles().catch(logDefect)),
+      bridge.on('terminal:result', ({ result }) => {
+        if (!result.isRunning) hasFailed = result.exitCode === 1 && /\b(kubectl|k|helm) /.test(result.commandLine);
+        findMissingFiles().catch(logDefect);
+      }),
     ];
     return () => stops.forEach((stop) => stop());
   });
 </script>
 
+{#if hasFailed && tellsFailure}<p role="status">Your last command failed. Its error is in the terminal.</p>{/if}
 {#if isPaused}
   <p>
     Time is paused, so the cluster does not react.

@@ -93,7 +93,10 @@
         />{/each}
     </ul>
   {/if}
-  {#if isCurrent && checks.length > 0 && lab.isReady}<StepNotes step={step.id} />{/if}
+  {#if isCurrent && checks.length > 0 && lab.isReady}<StepNotes
+      step={step.id}
+      tellsFailure={wasChecked && !step.expectsFailure}
+    />{/if}
 {/snippet}
 
 {#if !finding}{@render checkRows()}{/if}
