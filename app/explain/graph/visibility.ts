@@ -41,7 +41,7 @@ export function isShown(object: Stored<KubeObject>, scope: Scope): boolean {
 }
 
 /** What Kubernetes or Helm puts into the learner's namespaces unasked. */
-function isAutomatic(object: Stored<KubeObject>): boolean {
+export function isAutomatic(object: Stored<KubeObject>): boolean {
   const { name, namespace } = object.metadata;
   if (object.kind === 'ServiceAccount') return name === 'default';
   if (object.kind === 'ConfigMap') return name === 'kube-root-ca.crt';

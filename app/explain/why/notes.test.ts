@@ -170,6 +170,14 @@ describe('the list of notes', () => {
     expect(await noted([objectOf('CronJob', 'web', { spec: { suspend: true } }, { namespace })])).toEqual(kinds);
   });
 
+  test.each([
+    ['kubernetes', []],
+    ['database', ['Service']],
+  ])('has, of a Service %s without selector and endpoints, %j', async (name, kinds) => {
+    const spec = { clusterIP: '10.0.0.1', ports: [{ port: 443 }] };
+    expect(await noted([objectOf('Service', name, { spec })])).toEqual(kinds);
+  });
+
   test.each(['db', 'other'])(
     'leaves out a StatefulSet without a headless Service %s on a context',
     async (serviceName) => {

@@ -1,5 +1,6 @@
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { isSystemObject } from '../../shared/namespaces.ts';
+import { isAutomatic } from '../graph/visibility.ts';
 import { refOf } from '../objects/object-source.ts';
 import { isActive } from '../objects/pods.ts';
 import { WEBHOOK_KINDS } from './causes/admission.ts';
@@ -57,7 +58,7 @@ function listedObjects(context: Investigation, namespace: string | undefined): S
 function deservesLook(object: Stored<KubeObject>, context: Investigation): boolean {
   const pods = ['Service', 'Node'].includes(object.kind) ? [] : podsOf(object, context).filter(isActive);
   if (slowCrashLoopNote(pods, context)) return true;
-  if (isSystemObject(refOf(object))) return false;
+  if (isSystemObject(refOf(object)) || isAutomatic(object)) return false;
   const findings = [object, ...pods].map(context.suspect);
   return findings.some((finding) => finding?.isNote && !chainOf(finding).some(({ isUsual }) => isUsual));
 }
