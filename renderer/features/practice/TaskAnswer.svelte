@@ -79,7 +79,7 @@
   }
   p {
     margin: 6px 0 0;
-    color: var(--muted);
+    color: var(--warn);
     font-size: var(--size-2);
   }
   .ui-input {
