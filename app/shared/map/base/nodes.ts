@@ -1,17 +1,16 @@
 import { right } from '../../diagram/geometry.ts';
 import { groupBy } from '../../diagram/group-by.ts';
-import type { DrawnPod } from '../../diagram/workloads.ts';
 import { isSystemNamespace } from '../../namespaces.ts';
 import { TextBlock } from '../figure.ts';
 import { PLACES, type Glyph, type Item } from '../item.ts';
 import { arrangeSeat, isUpright, seatBox } from '../layout/grid.ts';
 import type { PlacedNode } from '../layout/nodes.ts';
 import type { Sheet } from '../sheet.ts';
-import { heading, LINE, quiet, strong, type Caption } from '../typesetter.ts';
+import { heading, LINE, quiet, strong } from '../typesetter.ts';
 import { drawConnection } from './connection.ts';
 import { drawCutLines } from './cut-lines.ts';
 import { statusOf, type NodeStatus } from './node-status.ts';
-import { isPlainMap } from '../input.ts';
+import { drawSystemPods } from './system-pods.ts';
 
 export function drawNodes(sheet: Sheet): void {
   const { off, allPods } = sheet.contents;
@@ -26,7 +25,7 @@ export function drawNodes(sheet: Sheet): void {
     const status = statusOf(placed.node, sheet);
     // The Pod objects of a removed node stay until they are collected, and nothing has failed.
     const hasLeft = (placed.node.isUnlisted ?? placed.node.isMissing) && sheet.input.cluster.nodes.length > 0;
-    if (!off.has(name) && !hasLeft) drawSystemPods(name, systemPods.get(name) ?? [], status, sheet);
+    if (!off.has(name) && !hasLeft) drawSystemPods(placed, systemPods.get(name) ?? [], status, sheet);
     drawNode(placed, status, off.has(name), sheet);
     if (areSeatsFree && status.tone === 'muted') drawEmptySeat(placed, sheet);
     drawConnection(placed, sheet);
@@ -92,33 +91,4 @@ function drawNode({ node, box, power, form }: PlacedNode, status: NodeStatus, is
     does: 'open-actions',
     glyphs: [{ kind: 'power', state: isOff ? 'failed' : undefined, x: 3, y: 3, width: 14, height: 14 }],
   });
-}
-
-/** One quiet chip stands for them. It comes with the components, unless one of them fails. */
-function drawSystemPods(node: string, pods: readonly DrawnPod[], status: NodeStatus, sheet: Sheet): void {
-  const { type, input } = sheet;
-  const failing = pods.filter(({ health }) => health === 'failed').length;
-  const comesWithKubelet = sheet.items.has(`kubelet/${node}`) && !isPlainMap(input);
-  if (pods.length === 0 || !(failing > 0 || input.scope.showSystem || comesWithKubelet)) return;
-  const label = `${pods.length} system ${pods.length === 1 ? 'Pod' : 'Pods'}${failing > 0 ? `, ${failing} failing` : ''}`;
-  // On Orrery's own clusters, the labels are the learner's, and matter more than healthy system Pods.
-  const comesBeforeLabels = failing > 0 || input.cluster.provider === 'context' || status.tone === 'muted';
-  const forStatus = type.width(quiet(comesBeforeLabels ? status.trouble : status.wordings[0]!));
-  const caption: Caption =
-    failing > 0
-      ? { wordings: [label, `${failing} failing`], tone: 'bad' }
-      : { wordings: [label, `${pods.length} system`], tone: 'muted' };
-  const y = (sheet.headerOf(node).height - 2 - LINE) / 2;
-  const [text] = type.caption(caption, { x: 4, y, width: sheet.roomInHeader(node) - forStatus - 8 });
-  const box = text && sheet.takeFromHeader(node, text.width + 8);
-  if (box)
-    sheet.add({
-      id: `system/${node}`,
-      shape: 'label',
-      box,
-      label,
-      place: PLACES.node(node),
-      does: 'toggle-system',
-      texts: [text],
-    });
 }
