@@ -76,6 +76,15 @@ describe('a ready Pod', () => {
     expect(warned.summary).toContain(`logs warnings. ${BLAME}`);
     expect((await ask([podOf('web')], [ERROR, WARNING])).verdict).toBe('broken');
   });
+
+  test.each([
+    ['emerg', 'broken'],
+    ['error', 'healthy'],
+  ])('that was refused a right, and labels it %s, is %s', async (level, verdict) => {
+    const pod = podOf('web', { container: { securityContext: { capabilities: { drop: ['ALL'] } } } });
+    const refusal = `2027/01/05 05:02:16 [${level}] 30#30: setgid(101) failed (1: Operation not permitted)`;
+    expect((await ask([pod], [refusal])).verdict).toBe(verdict);
+  });
 });
 
 describe('a failing readiness probe', () => {

@@ -6,6 +6,7 @@ import { isActive, isReady } from '../../objects/pods.ts';
 import { missingConfiguration } from '../causes/configuration.ts';
 import { policyBlocksDns } from '../causes/dns.ts';
 import { causeInLog } from '../causes/log-causes.ts';
+import { levelOf } from '../causes/log-levels.ts';
 import { lastingErrors, withoutWarnings } from '../causes/log-lines.ts';
 import { allowanceSeconds, failingProbe, killedBy, mayBeStarting } from '../causes/probes.ts';
 import { runningSeconds } from '../causes/start-up.ts';
@@ -14,7 +15,7 @@ import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
 /** A program that keeps running has coped with these. */
-const COPED_WITH = /read-only file system|not simulated|no such file|in use|not permitted/i;
+const COPED_WITH = /read-only file system|not simulated|no such file|in use/i;
 
 /** A Pod that Kubernetes reports as ready, and that cannot do its work. */
 export const runningPodAnalyzer: Analyzer<Pod> = {
@@ -69,7 +70,10 @@ function loggedError(pod: Stored<Pod>, container: Container, context: Investigat
   const lastServed = lines.findLastIndex((line) => /"GET \/ HTTP\S+" [23]\d\d /.test(line));
   const lasting = lastingErrors(lines);
   const isCopedWith = (line: string): boolean =>
-    COPED_WITH.test(line) || (/permission denied/i.test(line) && !lasting.includes(line));
+    COPED_WITH.test(line) ||
+    // nginx keeps running without its workers.
+    (/not permitted/i.test(line) && levelOf(line) !== 'fatal') ||
+    (/permission denied/i.test(line) && !lasting.includes(line));
   const errors = lines.filter((line, index) =>
     line.includes('directory index of') ? index > lastServed : !isCopedWith(line),
   );
