@@ -133,8 +133,15 @@ function stateOf(object: Stored<KubeObject>, context: Investigation): string {
 function serviceSummary(service: Stored<Service>, context: Investigation): string {
   if (service.spec?.externalName) return `${named(service)} is a DNS alias for ${service.spec.externalName}.`;
   const pods = context.podsBehind(service);
-  if (!pods[0]) return `No problem found with ${named(service)}.`;
+  if (!pods[0]) return endpointsSummary(service, context);
   const policies = policiesFor(pods[0], 'ingress', context).map(({ metadata }) => metadata.name);
   const restriction = policies.length > 0 ? ` Only some clients may connect (NetworkPolicy ${listed(policies)}).` : '';
   return `${named(service)} is healthy: ${pods.filter(isReady).length} of ${counted(pods.length, 'Pod')} ready.${restriction}`;
+}
+
+/** Without Pods behind a Service, nothing tells whether the addresses that it lists answer. */
+function endpointsSummary(service: Stored<Service>, context: Investigation): string {
+  const addresses = (service.spec?.ports ?? []).flatMap(({ name }) => context.endpoints(service, name));
+  if (addresses.length === 0) return `No problem found with ${named(service)}.`;
+  return `${named(service)} leads to ${listed(addresses)}. This check sent no request, so it does not show that anything listens there.`;
 }

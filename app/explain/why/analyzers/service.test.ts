@@ -6,7 +6,7 @@ test.each([
   [{ name: 'http' }, {}, 'broken', 'is named http, and no port of its ready endpoints matches'],
   [{}, { name: 'http' }, 'broken', 'has no name, and no port'],
   [{ protocol: 'UDP' }, {}, 'broken', 'uses protocol UDP, but the port of its endpoints uses TCP'],
-  [{ name: 'http' }, { name: 'http', port: 8080 }, 'healthy', 'No problem found'],
+  [{ name: 'http' }, { name: 'http', port: 8080 }, 'healthy', 'leads to 192.0.2.1:8080. This check sent no request'],
 ])('a Service with the port %o and hand-made endpoints with %o is %s', async (own, theirs, verdict, words) => {
   const service = objectOf('Service', 'db', { spec: { clusterIP: '10.0.0.9', ports: [{ port: 80, ...own }] } });
   const fields = { ports: [{ port: 80, ...theirs }], endpoints: [{ addresses: ['192.0.2.1'] }] };
@@ -14,6 +14,13 @@ test.each([
   const diagnosis = await whyAbout([service, slice]);
   expect(diagnosis.summary).toContain(words);
   expect(diagnosis.verdict).toBe(verdict);
+});
+
+test('a Service that lists no address is not said to lead anywhere', async () => {
+  const service = objectOf('Service', 'db', { spec: { clusterIP: 'None' } });
+  const fields = { endpoints: [{ addresses: ['192.0.2.1'] }] };
+  const slice = objectOf('EndpointSlice', 'db', fields, { labels: { 'kubernetes.io/service-name': 'db' } });
+  expect((await whyAbout([service, slice])).summary).toBe('No problem found with Service db.');
 });
 
 describe('an externalName', () => {
