@@ -132,6 +132,8 @@ function stateOf(object: Stored<KubeObject>, context: Investigation): string {
 
 function serviceSummary(service: Stored<Service>, context: Investigation): string {
   if (service.spec?.externalName) return `${named(service)} is a DNS alias for ${service.spec.externalName}.`;
+  if (!context.objects.knows('EndpointSlice', service.metadata.namespace))
+    return `${named(service)} exists. Orrery cannot list EndpointSlices, so it has not checked the Service's endpoints.`;
   const pods = context.podsBehind(service);
   if (!pods[0]) return endpointsSummary(service, context);
   const policies = policiesFor(pods[0], 'ingress', context).map(({ metadata }) => metadata.name);
@@ -142,6 +144,6 @@ function serviceSummary(service: Stored<Service>, context: Investigation): strin
 /** Without Pods behind a Service, nothing tells whether the addresses that it lists answer. */
 function endpointsSummary(service: Stored<Service>, context: Investigation): string {
   const addresses = (service.spec?.ports ?? []).flatMap(({ name }) => context.endpoints(service, name));
-  if (addresses.length === 0) return `No problem found with ${named(service)}.`;
-  return `${named(service)} leads to ${listed(addresses)}. This check sent no request, so it does not show that anything listens there.`;
+  const state = addresses.length > 0 ? `leads to ${listed(addresses)}` : 'exists';
+  return `${named(service)} ${state}. This check sent no request, so it does not show that its endpoints answer.`;
 }

@@ -16,11 +16,17 @@ test.each([
   expect(diagnosis.verdict).toBe(verdict);
 });
 
-test('a Service that lists no address is not said to lead anywhere', async () => {
+test('a Service without ports is not said to lead anywhere, or to work', async () => {
   const service = objectOf('Service', 'db', { spec: { clusterIP: 'None' } });
   const fields = { endpoints: [{ addresses: ['192.0.2.1'] }] };
   const slice = objectOf('EndpointSlice', 'db', fields, { labels: { 'kubernetes.io/service-name': 'db' } });
-  expect((await whyAbout([service, slice])).summary).toBe('No problem found with Service db.');
+  expect((await whyAbout([service, slice])).summary).toMatch(/^Service db exists\. This check sent no request/);
+});
+
+test('a Service is not called healthy if its EndpointSlices cannot be listed', async () => {
+  const service = objectOf('Service', 'web', { spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } });
+  const { summary } = await whyAbout([service, podOf('web')]);
+  expect(summary).toMatch(/^Service web exists\. Orrery cannot list EndpointSlices/);
 });
 
 describe('an externalName', () => {
