@@ -123,3 +123,50 @@ describe('a cluster whose machines were switched off', () => {
     await second.close();
   }, 120_000);
 });
+
+describe('a moment of the history since which the disks were not saved', () => {
+  it('has the files that its containers mount', async () => {
+    const timeline = new Timeline({ startAt: START });
+    const first = await SimCluster.create({ ...options, timeline });
+    await first.clock.advance(20_000);
+    await create(first, '/api/v1/namespaces/default/configmaps', {
+      metadata: { name: 'settings' },
+      data: { mode: 'configured\n' },
+    });
+    const volumes = [
+      { name: 'settings', configMap: { name: 'settings' } },
+      { name: 'scratch', emptyDir: {} },
+      { name: 'lock', hostPath: { path: '/run/reader.lock', type: 'FileOrCreate' } },
+    ];
+    const running = (name: string, script: string) => ({
+      name,
+      image: 'busybox:1.36',
+      command: ['sh', '-c', script],
+      volumeMounts: volumes.map((volume) => ({ name: volume.name, mountPath: `/${volume.name}` })),
+    });
+    await create(first, '/api/v1/namespaces/default/pods', {
+      metadata: { name: 'reader' },
+      spec: {
+        initContainers: [running('prepare', 'echo prepared > /scratch/state')],
+        containers: [running('main', 'cat /settings/mode && sleep 3600')],
+        volumes,
+      },
+    });
+    await first.clock.advance(30_000);
+    const before = await podsOf(first);
+    const moment = timeline.last;
+    await first.close();
+
+    timeline.goBackTo(moment.seq);
+    const second = await SimCluster.create({ ...options, timeline, startAt: moment.at });
+    await second.whenReady();
+    await second.clock.advance(40_000);
+    const after = await podsOf(second);
+    expect(after.map(look)).toEqual(before.map(look));
+    const reader = after.find(({ metadata }) => metadata.name === 'reader')!;
+    const read = shell(second, reader, 'test -f /lock && cat /settings/mode /scratch/state');
+    await second.clock.advance(10);
+    expect(await read).toBe('configured\nprepared\n');
+    await second.close();
+  });
+});

@@ -317,6 +317,12 @@ export class Engine implements ContainerRuntime, Component {
     this.#options.records.put(`sandboxes/${id}`, { id, config, state, createdAt, ips } satisfies SandboxRecord);
   }
 
+  /** Disks are saved only once a real second. A container that resumed without its mounted files would crash. */
+  #keepMounts({ mounts }: ContainerConfig): void {
+    const { host, records } = this.#options;
+    for (const saved of host.savedBehind(mounts.map(({ source }) => source))) records.write(saved);
+  }
+
   #keepContainer(container: Container): void {
     const { user: _, podUid: __, imageName: ___, imageRef: ____, ...status } = container.status();
     this.#options.records.put(`containers/${container.id}`, { ...status, config: this.#written.get(container) });
@@ -449,6 +455,7 @@ export class Engine implements ContainerRuntime, Component {
       image: found.image,
       info: found.info,
     });
+    this.#keepMounts(confined);
     this.log.createdContainer(container);
     this.#fire('created', container, call);
     return { containerId: id };

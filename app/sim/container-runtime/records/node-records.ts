@@ -103,20 +103,25 @@ export class NodeRecords {
   /** Writes what changed since the last time; `all`: whatever its size. What is not named any more is forgotten. */
   save(found: Iterable<Saved>, all: boolean): void {
     const seen = new Set<string>();
-    for (const { key, version, bytes, record } of found) {
-      seen.add(key);
-      const known = this.#saved.get(key) ?? { version: -1, rests: 0 };
-      if (known.version === version) continue;
-      if (known.rests > 0 && !all) {
-        known.rests--;
-        continue;
-      }
-      this.#saved.set(key, { version, rests: Math.floor(bytes / BYTES_A_TURN) });
-      const next = record();
-      if (next) this.put(key, next);
-      else this.#records.delete(this.#prefix + key);
+    for (const saved of found) {
+      seen.add(saved.key);
+      this.write(saved, all);
     }
     for (const key of [...this.#saved.keys()]) if (!seen.has(key)) this.delete(key);
+  }
+
+  /** Writes it if it has changed, unless it is large and has to rest. */
+  write({ key, version, bytes, record }: Saved, ignoresRest = false): void {
+    const known = this.#saved.get(key) ?? { version: -1, rests: 0 };
+    if (known.version === version) return;
+    if (known.rests > 0 && !ignoresRest) {
+      known.rests--;
+      return;
+    }
+    this.#saved.set(key, { version, rests: Math.floor(bytes / BYTES_A_TURN) });
+    const next = record();
+    if (next) this.put(key, next);
+    else this.#records.delete(this.#prefix + key);
   }
 }
 

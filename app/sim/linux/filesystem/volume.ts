@@ -329,9 +329,22 @@ export class MemoryVolumeStore implements VolumeStore {
 
   /** All that this machine's disk holds beside containers, for its records. */
   *saved(): Generator<Saved> {
-    const { host } = this;
-    yield { key: 'host', version: host.version, bytes: host.used, record: () => recordInode(host.root) };
+    yield this.#savedHost();
     for (const volume of this.#volumes.values()) yield saveVolume(volume);
+  }
+
+  /** The part of `saved()` that holds these mounts. A termination log starts empty, so it needs no record yet. */
+  *savedBehind(mounts: readonly VolumeDirectory[]): Generator<Saved> {
+    if (mounts.some(({ id }) => id.startsWith('host:'))) yield this.#savedHost();
+    for (const { id } of mounts) {
+      const volume = this.get(id);
+      if (volume && !isFile(id)) yield saveVolume(volume);
+    }
+  }
+
+  #savedHost(): Saved {
+    const { host } = this;
+    return { key: 'host', version: host.version, bytes: host.used, record: () => recordInode(host.root) };
   }
 
   /** The disk as it was. */
