@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { FOLDING_MS } from '../../renderer/features/lab/arrival.ts';
 import type { Window } from './window.ts';
 
 const MAX_KEY_PRESSES = 80;
@@ -86,6 +87,15 @@ export class Learner {
 
   async isAt(step: string): Promise<void> {
     await this.window.settle(expect(this.step(step)).toHaveAttribute('aria-current', 'step'));
+  }
+
+  /** Scrolling counts as the reader's only once the finished card has folded, and the next one's place was noted. */
+  async waitForFolding(): Promise<void> {
+    await this.page.evaluate(async (ms) => {
+      await new Promise((resolve) => setTimeout(resolve, ms));
+      await new Promise(requestAnimationFrame);
+      await new Promise(requestAnimationFrame);
+    }, FOLDING_MS);
   }
 
   /** Goes on to a step whose set-up waits for that. */

@@ -30,6 +30,8 @@ test(
 
     await terminal.type('kubectl apply -f pod.yaml');
     await terminal.shows('pod/web created');
+    // The next command ends the slow telling only if that has begun.
+    await expect(page.getByRole('region', { name: 'Replay' })).toContainText('Slowed down');
     await terminal.type('kubectl wait pod/web --for=condition=Ready');
     await window.settle(terminal.shows('condition met'));
     await expect(window.step(1)).toContainText('Done');

@@ -106,6 +106,7 @@ test(
     await expect(page.getByRole('tab', { name: 'Objects' })).toHaveAttribute('aria-selected', 'true');
     await learner.run('k label $(k get pods -o name | head -1) app=aside --overwrite', 'labeled');
     await learner.isAt('write-a-service');
+    await learner.waitForFolding();
 
     await learner.run('k get deployments -o name', 'deployment.apps/shop');
     expect(await window.terminal.text()).not.toContain('reviews');
