@@ -3,6 +3,7 @@ import { kubectl } from '../../../shared/kubectl.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { balancerAddress, ingressBackends } from '../../objects/routes.ts';
 import { isOutsideBalancer } from '../../request/outside-balancer.ts';
+import { certificateProblem } from '../causes/ingress-certificate.ts';
 import { operatorDown, operatorsOf } from '../causes/operators.ts';
 import { provisioning } from '../causes/provisioning.ts';
 import { routeBackendProblem } from '../causes/routes.ts';
@@ -40,9 +41,6 @@ export const ingressAnalyzer: Analyzer<Ingress> = {
         `${named(ingress)} cannot serve ${host}${path}.`,
       ),
     );
-    const certificate = firstFinding(ingress.spec?.tls, ({ secretName: name }) =>
-      name ? context.missing({ kind: 'Secret', namespace: ingress.metadata.namespace, name }) : undefined,
-    );
     const pending = hasAddress
       ? undefined
       : (underWay ?? context.inProgress(ingress, 'The Ingress controller has not published one yet.'));
@@ -50,7 +48,7 @@ export const ingressAnalyzer: Analyzer<Ingress> = {
     const unpublished = pending?.state === 'unknown' ? context.noteOnContext(pending) : pending;
     return failureFirst(
       backend,
-      asNote(resultOf(certificate, ingress, `${named(ingress)} has no TLS certificate.`)),
+      asNote(certificateProblem(ingress, context)),
       resultOf(unpublished, ingress, `${named(ingress)} has no address.`),
     );
   },
