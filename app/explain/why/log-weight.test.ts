@@ -85,6 +85,16 @@ describe('a ready Pod', () => {
     const refusal = `2027/01/05 05:02:16 [${level}] 30#30: setgid(101) failed (1: Operation not permitted)`;
     expect((await ask([pod], [refusal])).verdict).toBe(verdict);
   });
+
+  test.each([
+    [{ drop: ['ALL'] }, 'It drops all capabilities.'],
+    [{ drop: ['ALL'], add: ['CHOWN'] }, 'It drops all capabilities except CHOWN.'],
+    [{ drop: ['SETGID'] }, 'It drops SETGID.'],
+  ])('with the capabilities %j is told what it drops', async (capabilities, words) => {
+    const pod = podOf('web', { container: { securityContext: { capabilities } } });
+    const refusal = '2027/01/05 05:02:16 [emerg] 30#30: setgid(101) failed (1: Operation not permitted)';
+    expect((await ask([pod], [refusal])).causes.at(-1)?.summary).toContain(words);
+  });
 });
 
 describe('a failing readiness probe', () => {

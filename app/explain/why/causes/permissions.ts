@@ -35,11 +35,7 @@ export const permissionDenied: LogRule = (pod, container, line, context) => {
   const mounted = path === undefined ? undefined : mountAt(path, pod, container, context);
   if (mounted?.files) return unreadable(mounted, user, pod) ?? notExecutable(mounted, pod);
   const runsAs = `Container ${container.name} runs as user ${user}`;
-  const dropped = container.securityContext?.capabilities?.drop ?? [];
-  if (!user)
-    return dropped.length > 0
-      ? about(pod, `Container ${container.name} drops the capabilities ${listed(dropped)}, and its program needs one.`)
-      : undefined;
+  if (!user) return droppedCapability(pod, container);
   if (/chown|changing ownership/.test(line)) {
     const cure = pod.spec?.initContainers?.includes(container) ? ' Set runAsUser: 0 on this init container.' : '';
     return about(pod, `${runsAs}, and only root may change a file's owner.${cure}`);
@@ -81,4 +77,13 @@ function isHostPath({ volume }: MountedPath, { metadata }: Stored<Pod>, { object
   });
   const bound = objects.get<PersistentVolume>({ kind: 'PersistentVolume', name: claim?.spec?.volumeName ?? '' });
   return (volume.hostPath ?? bound?.spec?.hostPath) !== undefined;
+}
+
+/** Root is refused only what takes a capability that it lacks. */
+function droppedCapability(pod: Stored<Pod>, { name, securityContext }: Container): Finding | undefined {
+  const { drop = [], add = [] } = securityContext?.capabilities ?? {};
+  if (drop.length === 0) return undefined;
+  const kept = add.length > 0 ? ` except ${listed(add)}` : '';
+  const dropped = drop.includes('ALL') ? `all capabilities${kept}` : listed(drop);
+  return about(pod, `Container ${name} lacks a capability that its program needs. It drops ${dropped}.`);
 }
