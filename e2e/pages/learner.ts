@@ -1,8 +1,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { FOLDING_MS } from '../../renderer/features/lab/arrival.ts';
 import type { Window } from './window.ts';
 
 const MAX_KEY_PRESSES = 80;
+/** As in the window's `arrival.ts`. */
+const FOLDING_MS = 500;
 
 /** What a person does in a chapter, with a mouse. Steps are named by id, so chapters can be reworded and reordered. */
 export class Learner {

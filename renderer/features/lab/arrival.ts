@@ -5,7 +5,7 @@ export const RESULT_STAYS_MS = 2_500;
 /** A reader who does nothing is still looking at it, or reading what the text says about it. */
 const RESULT_STAYS_UNDISTURBED_MS = 10_000;
 /** The finished card folds, which can pull the next one into view without the reader's doing. */
-export const FOLDING_MS = 500;
+const FOLDING_MS = 500;
 const COMMAND = '.command, [data-command]';
 
 /** Calls `onChange` with whether the card is in view, from `delayMs` on, until `signal` aborts. */
