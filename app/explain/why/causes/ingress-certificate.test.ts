@@ -1,10 +1,25 @@
+import 'reflect-metadata';
+import { webcrypto } from 'node:crypto';
+import * as x509 from '@peculiar/x509';
 import { expect, test } from 'vitest';
-import { loopbackCertificate } from '../../../cluster/ownership/loopback-certificate.ts';
 import { objectOf, whyAbout } from '../testing.ts';
 
-const { cert, key } = await loopbackCertificate(Date.UTC(2026, 0, 1));
-const NAMED_HOST = 'orrery-relay';
-const PAIR = { 'tls.crt': btoa(cert), 'tls.key': btoa(key) };
+const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
+x509.cryptoProvider.set(webcrypto as never);
+const keys = await webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
+const key = x509.PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey), 'PRIVATE KEY');
+
+/** Its common name is shop.test. */
+async function pairFor(...names: string[]) {
+  const alternatives = new x509.SubjectAlternativeNameExtension(names.map((value) => ({ type: 'dns', value })));
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
+    name: 'CN=shop.test',
+    signingAlgorithm: ALGORITHM,
+    keys,
+    extensions: names.length > 0 ? [alternatives] : [],
+  });
+  return { 'tls.crt': btoa(certificate.toString('pem')), 'tls.key': btoa(key) };
+}
 
 function objects(hosts: string[], data?: object) {
   const spec = { ingressClassName: 'nginx', tls: [{ secretName: 'tls', hosts }] };
@@ -12,12 +27,17 @@ function objects(hosts: string[], data?: object) {
   return [objectOf('Ingress', 'web', { spec, status }), objectOf('Secret', 'tls', { data })];
 }
 
+const SHOP = await pairFor('shop.test');
+const FINE = 'No problem found with Ingress web.';
+
 test.each([
-  [[NAMED_HOST], PAIR, 'No problem found with Ingress web.'],
-  [[], PAIR, 'No problem found with Ingress web.'],
-  [[NAMED_HOST, 'shop.test'], PAIR, 'for shop.test. The certificate in Secret tls does not name that host.'],
-  [[NAMED_HOST], { 'tls.crt': btoa(cert) }, 'Secret tls does not hold a certificate and its key.'],
-])('the certificate of an Ingress for the hosts %j is read (%#)', async (hosts, data, words) => {
+  ['names its host', ['shop.test'], SHOP, FINE],
+  ['has only a common name', ['shop.test'], await pairFor(), FINE],
+  ['has a wildcard', ['www.shop.test', '*.shop.test'], await pairFor('*.shop.test'), FINE],
+  ['is for no listed host', [], SHOP, FINE],
+  ['lacks a host', ['shop.test', 'blog.test'], SHOP, 'for blog.test. The certificate in Secret tls does not name'],
+  ['lacks its key', ['shop.test'], { ...SHOP, 'tls.key': '' }, 'Secret tls does not hold a certificate and its key.'],
+])('an Ingress whose certificate %s', async (_, hosts, data, words) => {
   const { verdict, summary } = await whyAbout(objects(hosts, data), { provider: 'sim' });
   expect(verdict).toBe('healthy');
   expect(summary).toContain(words);
