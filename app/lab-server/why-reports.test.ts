@@ -127,7 +127,7 @@ const CASES: Record<string, [target: string, answer: RegExp, ...Manifest[]]> = {
   'image-owner': ['deploy/web', /user 1000, which has no permission for \/var\/cache\/nginx/, deployment(asUser)],
   capabilities: [
     'deploy/web',
-    /drops the capabilities ALL/,
+    /lacks a capability.*drops all capabilities/,
     deployment({ securityContext: { capabilities: { drop: ['ALL'] } } }),
   ],
   'hidden-files': [
