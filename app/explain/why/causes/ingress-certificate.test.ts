@@ -35,7 +35,7 @@ test.each([
   ['has only a common name', ['shop.test'], await pairFor(), FINE],
   ['has a wildcard', ['www.shop.test', '*.shop.test'], await pairFor('*.shop.test'), FINE],
   ['is for no listed host', [], SHOP, FINE],
-  ['lacks a host', ['shop.test', 'blog.test'], SHOP, 'for blog.test. The certificate in Secret tls does not name'],
+  ['lacks a host', ['shop.test', 'blog.test'], SHOP, 'lists Secret tls for blog.test. The certificate in'],
   ['lacks its key', ['shop.test'], { ...SHOP, 'tls.key': '' }, 'Secret tls does not hold a certificate and its key.'],
 ])('an Ingress whose certificate %s', async (_, hosts, data, words) => {
   const { verdict, summary } = await whyAbout(objects(hosts, data), { provider: 'sim' });

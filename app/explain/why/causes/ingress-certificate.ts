@@ -7,22 +7,23 @@ import { named } from '../words.ts';
 
 /** A Secret under `tls` that is missing, holds no certificate, or holds one for another host. */
 export function certificateProblem(ingress: Stored<Ingress>, context: Investigation): Finding | undefined {
-  const hasNone = `${named(ingress)} has no TLS certificate`;
+  const hasNone = `${named(ingress)} has no TLS certificate.`;
   return firstFinding(ingress.spec?.tls, ({ secretName: name, hosts = [] }) => {
     if (!name) return undefined;
     const ref = { kind: 'Secret', namespace: ingress.metadata.namespace, name };
     const secret = context.objects.get<Secret>(ref);
-    if (!secret) return resultOf(context.missing(ref), ingress, `${hasNone}.`);
+    if (!secret) return resultOf(context.missing(ref), ingress, hasNone);
     // A real cluster's Secrets are watched without their data.
     if (context.cluster.provider !== 'sim') return undefined;
     const certificate = servableCertificate(secret);
     if (!certificate) {
       const unusable = about(secret, `${named(secret)} does not hold a certificate and its key.`);
-      return resultOf(unusable, ingress, `${hasNone}.`);
+      return resultOf(unusable, ingress, hasNone);
     }
     const host = hosts.find((one) => !new X509Certificate(certificate).checkHost(one));
     if (!host) return undefined;
-    const mismatch = about(secret, `The certificate in ${named(secret)} does not name that host.`);
-    return resultOf(mismatch, ingress, `${hasNone} for ${host}.`);
+    const mismatch = about(secret, `The certificate in ${named(secret)} is not valid for that host.`);
+    // Another entry may still have a certificate for it.
+    return resultOf(mismatch, ingress, `${named(ingress)} lists ${named(secret)} for ${host}.`);
   });
 }

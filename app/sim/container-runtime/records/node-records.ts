@@ -61,6 +61,7 @@ const BYTES_A_TURN = 256 * 1024;
  *   /sim/worker-1/images          at each change        /sim/worker-1/logs/ID
  *   /sim/worker-1/variables/ID    once
  * ```
+ * What a container mounts is also written when the container is created.
  */
 export class NodeRecords {
   readonly #records: HardwareRecords;
