@@ -185,7 +185,8 @@ export class Grader {
     const outage = outcome.passed ? undefined : outageOf(check, step.checks, context);
     const seen = outcome.passed || outage ? undefined : await withStateOfPods(outcome.seen, context);
     const result = { ...outcome, ...(outage && { outage }), ...(seen && { seen }) };
-    const hint = result.passed ? undefined : (result.unclear ?? (await nearMiss(check, { ...context, memory })));
+    const asRead = { ...context, memory, ...(result.read && { given: result.read }) };
+    const hint = result.passed ? undefined : (result.unclear ?? (await nearMiss(check, asRead)));
     if (context.signal.aborted) return { ...result, hint };
     const firstHint = check.hints_when.length > 0 ? this.#firstHint(key, hint) : '';
     return hint ? { ...result, hint, isHintNew: hint !== firstHint } : result;

@@ -1,11 +1,11 @@
 // Whether a typed answer has the form that its question asks for. It knows no right answer, so it gives none away.
 import type { QuestionView } from '../contracts/lab/index.ts';
+import type { Answer } from '../contracts/practice/index.ts';
 import { secondsPer, withDigits } from './number-words.ts';
 
-type Asked = Pick<QuestionView, 'type' | 'point'>;
-type Form = NonNullable<QuestionView['type']>;
+export type Form = NonNullable<QuestionView['type']>;
 
-const REQUESTS: Readonly<Record<Form, string>> = {
+export const REQUESTS: Readonly<Record<Form, string>> = {
   number: 'Give just the number.',
   duration: 'Give just the length of time, with its unit.',
   // This type also compares addresses, labels and versions.
@@ -21,21 +21,27 @@ const FIGURE_WITH_UNIT = /\d+(?:\.\d+)? ?([a-z]*) ?/g;
 /** A sentence, a list or a remark has one of these. */
 const SEPARATOR = /[\s,;()]/;
 
+/** People say these names with spaces. */
+const SPACED_NAME =
+  /^(kube[ -])?(api server|proxy|scheduler|(cloud )?controller manager|cloud controller|container runtime|control plane)$/i;
+
 function isDuration(text: string): boolean {
   const units = [...text.matchAll(FIGURE_WITH_UNIT)].map(([, unit = '']) => unit);
   if (text.replaceAll(FIGURE_WITH_UNIT, '') !== '') return false;
   return units.every((unit) => (unit === '' ? units.length === 1 : secondsPer(unit) !== undefined));
 }
 
-function isOneValue(text: string, form: Form): boolean {
+export function isOneValue(typed: string, form: Form): boolean {
+  const text = typed.normalize('NFKC').trim().replaceAll(QUOTES_AND_FULL_STOP, '');
   if (form === 'number') return NUMBER.test(withDigits(text));
   if (form === 'duration') return isDuration(withDigits(text));
-  return !SEPARATOR.test(text);
+  const name = text.replace(/^(an?|the) /i, '');
+  return !SEPARATOR.test(name) || SPACED_NAME.test(name);
 }
 
-/** What to ask of a learner whose answer is not exactly one value. Undefined: it is one, or it is blank. */
-export function requestForOneValue(typed: string, { type, point }: Asked): string | undefined {
-  const text = typed.normalize('NFKC').trim();
-  const form = type ?? (point ? 'name' : 'text');
-  return text === '' || isOneValue(text.replaceAll(QUOTES_AND_FULL_STOP, ''), form) ? undefined : REQUESTS[form];
+/** What to ask for before an answer is graded. Undefined: it is one value, or blank, or any text will do. */
+export function requestForOneValue(answer: Answer | undefined, question: QuestionView | undefined): string | undefined {
+  if (question?.kind !== 'text' || typeof answer !== 'string' || answer.trim() === '') return undefined;
+  const form = question.type ?? (question.point ? 'name' : 'text');
+  return form === 'text' || isOneValue(answer, form) ? undefined : REQUESTS[form];
 }

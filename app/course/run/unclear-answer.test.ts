@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Check, CheckSpecs } from '../../contracts/lab/index.ts';
 import { emptyStep } from '../progress/progress.ts';
-import { questionView } from './views.ts';
+import { askedQuestion, questionView } from './views.ts';
 import { answer } from '../../grading/checks/answer.ts';
 import type { CheckContext } from '../../grading/checks/check.ts';
 
@@ -42,23 +42,16 @@ const TIME = asking('duration', '90s');
 const HEADING = asking(undefined, 'Welcome to nginx!');
 
 it.each([
-  ['standard, it is marked (default)', CLASS, 'just the name'],
-  ['It uses iptables', asking('name', 'iptables'), 'just the name'],
   ['default (should be team)', asking('name', 'default', 'team'), 'just the name'],
-  ['default, not team', asking('name', 'default', 'team'), 'just the name'],
   ['kubelet on each node', asking('name', 'kubelet', 'kube-proxy'), 'just the name'],
   ['DB_HOST is not set', asking('name', 'DB_HOST', 'DB_PASSWORD'), 'just the name'],
   ['cluster.locl, a typo for cluster.local', asking('name', 'cluster.locl', 'cluster.local'), 'just the name'],
   ['kubectl is the wrong one', asking('name', 'kubectl', 'kubeadm'), 'just the name'],
-  ['nodeName (set by the scheduler)', FIELD, 'just the path'],
-  ['nodeName, unlike spec.nodeSelector', FIELD, 'just the path'],
-  ['8, because 25% of 10 rounds down to 2', COUNT, 'just the number'],
   ['three, one per node', asking(undefined, '3'), 'just the number'],
   ['90s, or 3 times 30s', TIME, 'just the length of time'],
   ['no events, nobody tried', asking(undefined, 'no events', 'pending'), 'as printed'],
   ['f2', asking('name', 'f256e5a1b2c3d'), 'at least 4 characters'],
   // These are not right, but only a reader could tell.
-  ['It uses ipvs', asking('name', 'iptables'), 'just the name'],
   ['standard or fast', CLASS, 'just the name'],
   ['slow,standard', CLASS, 'just the name'],
   ['CrashLoopBackOff', COUNT, 'just the number'],
@@ -79,6 +72,8 @@ it.each([
   ['hostIP', FIELD, OTHERWISE],
   ['seven', COUNT, OTHERWISE],
   ['2 Pods', COUNT, 'A known mistake.'],
+  ['5 Pods', COUNT, OTHERWISE],
+  ['the scheduler', asking('name', 'kubelet', 'kube-scheduler'), 'A known mistake.'],
   ['2 minutes', TIME, OTHERWISE],
   ['1m20s', TIME, OTHERWISE],
   ['hello', HEADING, OTHERWISE],
@@ -102,4 +97,9 @@ it('understands every option of a choice', async () => {
     correct: ['It is off'],
   };
   expect((await viewOf(choice, 'It is full')).verdict).toBe('wrong');
+});
+
+it('asks for text if no right answer is one name, because the form is demanded before grading', () => {
+  const typeOf = (spec: Spec): unknown => askedQuestion({ id: 'asked', answer: spec } as Check).type;
+  expect([CLASS, asking('name', 'no events')].map(typeOf)).toEqual(['name', 'text']);
 });

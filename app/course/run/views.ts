@@ -11,6 +11,7 @@ import type {
   StepView,
   TrackId,
 } from '../../contracts/lab/index.ts';
+import { isOneValue } from '../../shared/answer-form.ts';
 import { feedbackFor } from '../../grading/checks/answer.ts';
 import { fill } from '../../grading/fill.ts';
 import { incidentStepIds, stepIds } from '../drills.ts';
@@ -150,10 +151,13 @@ export function askedQuestion(check: Check): QuestionView {
   const options =
     spec.kind === 'text' ? undefined : shuffled((spec.kind === 'order' ? spec.correct : spec.options) ?? [], check.id);
   if (spec.kind === 'order' && options?.every((item, index) => item === spec.correct?.[index])) options.reverse();
+  // A name with spaces cannot be asked for as one value.
+  const isPhrase = spec.kind === 'text' && spec.correct?.every((one) => !isOneValue(one, 'name'));
+  const type = isPhrase && spec.type !== 'number' && spec.type !== 'duration' ? 'text' : spec.type;
   return {
     kind: spec.kind,
     prompt: inlineHtml(spec.question),
-    ...(spec.type ? { type: spec.type } : {}),
+    ...(type ? { type } : {}),
     ...(spec.point ? { point: spec.point } : {}),
     ...(options ? { options: (spec.keepsOrder && spec.options) || options } : {}),
     ...(spec.labels ? { labels: spec.labels.map(inlineHtml) } : {}),
@@ -175,7 +179,7 @@ export function questionView(
   if (grade.error || (spec.correctCel && state === 'open' && !isActive)) return { ...base, given, verdict: 'pending' };
   if (grade.unclear) return { ...base, given, verdict: 'unclear', feedback: inlineHtml(grade.unclear) };
   // A remark says what is wrong with the answer, and `otherwise` where to look.
-  const exact = feedbackFor(spec, given);
+  const exact = feedbackFor(spec, grade.read ?? given);
   const remarks = exact === undefined || spec.kind === 'order' ? [exact ?? grade.hint, spec.otherwise] : [exact];
   const feedback = remarks.filter(Boolean).join(' ');
   const wrongMatches = spec.labels && spec.correct?.flatMap((item, index) => (item === given[index] ? [] : index));

@@ -71,6 +71,8 @@ export interface CheckResult {
   readonly advice?: string | undefined;
   /** Markdown. The neutral reply to a typed answer that was not understood. It does not pass, and is not wrong. */
   readonly unclear?: string;
+  /** The value that a wrong typed answer states. */
+  readonly read?: string;
   /** Its file is missing or empty, so advice about the content would be a guess. */
   readonly hasNothingToJudge?: boolean;
   /** What it would test with is gone, as `observed` says. The author's message is about something else. */

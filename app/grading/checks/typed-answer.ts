@@ -17,32 +17,54 @@ const wordSet = (words: string): ReadonlySet<string> => new Set(words.split(' ')
 
 const MAX_LENGTH = 1_000;
 const FILLER = wordSet(
-  "a an the it its it's is are was were of on in at to by for from with has have there they i think says called named name value field key file path object kind type error answer variable env var version just only",
+  "a an the it its it's is are was were of on in at to by for from with has have there they i think says shows uses called named name value field key file path object kind type error answer variable env var version just only",
 );
 const HEDGES = wordSet("not no never isn't aren't or nor either neither except than least without");
+const STAND_INS = wordSet('one this that first second third last other same new old both all');
 /** What kubectl puts before a slash and a name. */
 const QUALIFIERS = wordSet(
   'default pod po node service svc deployment deploy replicaset rs daemonset ds statefulset sts job cronjob configmap cm secret namespace ns storageclass sc pv pvc pdb role rolebinding serviceaccount sa ingress',
 );
 
+/** People leave out the `kube-` of these. */
+const KUBE_COMPONENT = /^kube-(apiserver|scheduler|controller-manager|proxy)$/;
+
 /** A name such as `DB_HOST`. Typed in another case it is another variable, so its case is not forgiven. */
 export const variableIn = (answer: string): string | undefined => /\b[A-Z][A-Z\d]*(?:_[A-Z\d]+)+\b/.exec(answer)?.[0];
 
+const normalized = (typed: string): string =>
+  typed.normalize('NFKC').replaceAll(/[‐-―]/g, '-').replaceAll('’', "'").trim();
+
 export function matchesAnswer(typed: string, correct: string, question: Question): boolean {
   if (typed.length > MAX_LENGTH) return false;
-  const given = typed.normalize('NFKC').replaceAll(/[‐-―]/g, '-').replaceAll('’', "'").trim();
+  const given = normalized(typed);
   if (!given.includes(variableIn(correct) ?? '')) return false;
   if (given.toLowerCase() === correct.toLowerCase()) return true;
   const type = question.type ?? inferType(correct, question.question);
   return [given, ...askedValue(given, question.question), ...fieldOfPair(given, question)].some((text) => {
     if (type !== 'number' && type !== 'duration') return matchesWords(text, correct, question);
     if (type === 'number' && holdsOnlyLongNumber(text, correct, question)) return true;
-    if (tokensOf(text).some((token) => HEDGES.has(token))) return false;
-    const read = (one: string): number | undefined =>
-      type === 'number' ? numberIn(one) : secondsIn(one, question.question);
-    return read(text) !== undefined && read(text) === read(correct);
+    const value = statedValue(text, type, question.question);
+    return value !== undefined && value === statedValue(correct, type, question.question);
   });
 }
+
+/** The one value in a sentence that has no hedge: its number, or the word that is left among harmless ones. */
+export function statedValue(typed: string, type: Question['type'], question: string): string | undefined {
+  const text = normalized(typed);
+  const tokens = tokensOf(text);
+  if (tokens.some((token) => HEDGES.has(token))) return undefined;
+  if (type === 'number') return numberIn(text)?.toString();
+  if (type === 'duration') return secondsIn(text, question)?.toString().concat('s');
+  const asked = new Set(tokensOf(question));
+  const telling = tokens.filter((token) => !FILLER.has(token) && !asked.has(token));
+  // "That one" and "the first" stand for a value, and are none.
+  return telling.length === 1 && !STAND_INS.has(telling[0]!) ? telling[0] : undefined;
+}
+
+/** Whether the answer stands anywhere in the text, whatever the text says of it. */
+export const namesAnswer = (text: string, answer: string): boolean =>
+  findSpan(tokensOf(normalized(text)), answer, new Set()) !== undefined;
 
 /** Whether one of the names stands in the text as a word of its own. */
 export const mentionsAny = (text: string, names: readonly string[]): boolean =>
@@ -59,7 +81,7 @@ function tokensOf(text: string): string[] {
     .replaceAll(/https?:\/\/[^/\s]+(?=\/\w)|https?:\/\/|\?\w+=\S*/g, '')
     .replaceAll(/(\d\.\d+\.\d+\.\d+)[#:]53\b/g, '$1')
     .split(/[\s,;:=!?"`“”„‘«»<>()[\]{}*]+/)
-    .map((token) => token.replaceAll(/^[.'$]+|[.'/]+$/g, '').replace(/^v(?=\d+\.\d)/, ''))
+    .map((token) => token.replaceAll(/^\.\/|^[.'$]+|[.'/]+$/g, '').replace(/^v(?=\d+\.\d)/, ''))
     .filter((token) => token !== '' && token !== '-');
 }
 
@@ -79,9 +101,13 @@ function fieldOfPair(given: string, { question, type }: Question): string[] {
   return field ? [field] : [];
 }
 
+const ONE_AS_PRONOUN = /\b(the|this|that) (\w+ )?one\b/gi;
+
 /** The one number that the text states. A remark in brackets and the total in "2 of 3" do not count. */
 function numberIn(text: string): number | undefined {
-  const statement = withDigits(withoutTimes(text))
+  const statement = withDigits(withoutTimes(text).replaceAll(ONE_AS_PRONOUN, ''))
+    // The result of a sum.
+    .replace(/^\d[\d\s%()+*/×x-]*=/, '')
     .replace(/\bnone\b/, '0')
     .replace(/(?<=\d.*)\([^)]*\)/, '')
     .replace(/(?<=\d)( out)? of (the )?\d+|(?<=\d)\/\d+/, '')
@@ -154,10 +180,12 @@ function findSpan(
   const words = tokensOf(answer.replace(/^(an?|the) /i, ''));
   const wanted = words.join(' ');
   const joined = wanted.replaceAll(/[ _-]/g, '');
+  const shortName = KUBE_COMPONENT.test(wanted) ? joined.slice('kube'.length) : undefined;
   const isKind = /^[A-Z][a-z]/.test(answer);
   const isQualifier = (prefix: string): boolean => QUALIFIERS.has(prefix) || asked.has(prefix);
   const isSame = (token: string): boolean => {
     if (token === wanted || token === words.join('-') || `/${token}` === wanted) return true;
+    if (token.replaceAll('-', '') === shortName) return true;
     if (token.length >= SHORTEST_ID && isStartOfId(token, wanted)) return true;
     if (wanted.length > 5 && /^[a-z]+[^s]s$/.test(wanted) && `${token}s` === wanted) return true;
     if (isKind && (token === `${wanted}s` || token.startsWith(`${wanted}/`))) return true;
@@ -169,7 +197,8 @@ function findSpan(
     if (isSame(tokens[start]!)) return { start, end: start + 1 };
     // Several words, or a name typed with spaces: "control plane", "replica set".
     for (let end = start + 2; end <= Math.min(tokens.length, start + words.length + 3); end++) {
-      if (tokens.slice(start, end).join('').replaceAll(/[_-]/g, '') === joined) return { start, end };
+      const phrase = tokens.slice(start, end).join('').replaceAll(/[_-]/g, '');
+      if (phrase === joined || phrase === shortName) return { start, end };
     }
   }
   return undefined;

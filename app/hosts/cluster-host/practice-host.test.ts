@@ -38,6 +38,16 @@ function fixService(nodePort: number): Promise<void> {
   return patch('services', { type: 'NodePort', selector: { app: valueOf('APP') }, ports });
 }
 
+test('an answer that is not one value uses up no check, whether or not it is right', async () => {
+  const id = 'heaviest-pod';
+  await host.ask('workspace:open', { id });
+  for (const node of ['worker-1', 'worker-2']) {
+    await host.ask('practice:answer', { id, answer: `it runs on node ${node}` });
+    await expect(host.ask('practice:check', { id })).rejects.toThrow('Nothing was checked. Give just the name');
+  }
+  expect(await view()).toMatchObject({ checkCount: 0, result: undefined, help: 'none', canMaster: true });
+});
+
 test('work earns part of the points, also while paused; a broken rule earns none', async () => {
   expect(await open()).toMatchObject({ result: undefined, solution: undefined, hints: [] });
   await host.ask('time:set', { paused: true });

@@ -48,6 +48,24 @@ test('a rep asks once more after an unclear answer, and a second one ends it wit
   expect((await host.ask('today:overview')).skills).toEqual(skills);
 });
 
+test('placement asks again for one value, whether or not the words are right, and counts neither', async () => {
+  const host = newHost();
+  await host.ask('today:start', { mode: 'placement', exam: 'cka' });
+  await host.ask('workspace:open', { id: 'today' });
+  while ((await repOf(host)).question?.kind !== 'text') {
+    const { key } = await repOf(host);
+    await host.ask('today:give-up', { key });
+    await host.ask('today:next', { key });
+  }
+  const { results } = (await host.ask('today:round'))!;
+  for (const name of ['kubelet', 'kube-scheduler', 'kube-controller-manager'])
+    expect(await host.lab('answer', 'it', 'is', name)).toBe(
+      'Give just the name or value. Nothing has been graded yet.\n',
+    );
+  expect(await host.ask('today:round')).toMatchObject({ results, rep: { question: { verdict: 'unclear' } } });
+  expect(await host.lab('answer', 'etcd')).toBe('Not quite.\n');
+});
+
 test('a round ticks itself, survives a kill, keeps no cluster and travels in an export', async () => {
   const host = newHost();
   await expect(host.ask('workspace:open', { id: 'today' })).rejects.toThrow('nothing to recall');

@@ -1,6 +1,8 @@
 import type { Clock } from '../../base/clock/index.ts';
+import { OrreryError } from '../../base/errors/index.ts';
 import type { Sections } from '../../contracts/lab/reference.ts';
 import type { Answer, Attempt, Help, TaskView } from '../../contracts/practice/index.ts';
+import { requestForOneValue } from '../../shared/answer-form.ts';
 import { mostHelp } from '../most-help.ts';
 import type { PracticeHistory } from '../history.ts';
 import { canMaster, isDue, scheduledStanding } from '../mastery/standing.ts';
@@ -66,6 +68,8 @@ export class TaskSession {
   }
 
   async check(): Promise<void> {
+    const request = requestForOneValue(this.#saved.answer, this.#options.run.drawn.statement.question);
+    if (request) throw new OrreryError('task-not-graded', `Nothing was checked. ${request}`);
     let isAmended = false;
     const result = await this.#options.run.grade(this.#saved.answer, { onAmended: () => (isAmended = true) });
     if (this.#isSolved) return;

@@ -13,11 +13,13 @@ import { emptyStep } from '../../course/progress/progress.ts';
 import { solutionOf } from '../../course/run/solution.ts';
 import { questionView } from '../../course/run/views.ts';
 import type { Grade, Results } from '../../grading/grader.ts';
+import { requestForOneValue } from '../../shared/answer-form.ts';
 import type { DrawnRep } from '../reps/draw-rep.ts';
 import type { Evidence } from './evidence.ts';
 import { namesTheAnswer } from './remarks.ts';
 
 const ONCE_MORE = 'You can answer once more.';
+const NOT_GRADED = 'Nothing has been graded yet.';
 const NOT_COUNTED = 'Orrery did not understand that answer either. The rep has ended, and does not count.';
 
 interface UnclearAnswer {
@@ -31,6 +33,8 @@ interface RepAttemptOptions {
   readonly support: Support;
   /** Placement gives no help. */
   readonly offersHelp: boolean;
+  /** Placement asks again until an answer has the right form, so that its wording sends nobody to a chapter. */
+  readonly wantsOneValue: boolean;
   /** Saves the result. */
   readonly onEnd: (result: Pick<Evidence, 'result' | 'support' | 'seconds'>) => void;
   readonly onChange: () => void;
@@ -53,6 +57,8 @@ export class RepAttempt {
   #answer: Answer | undefined;
   /** The one answer that was not understood, and that the learner may replace. */
   #unclear: UnclearAnswer | undefined;
+  /** The latest answer, if it was asked for again without being graded. */
+  #ungraded: UnclearAnswer | undefined;
   #remarks: readonly Feedback[] = [];
   #end: (Pick<RepOutcome, 'result' | 'reason' | 'mistakes'> & { readonly grades: Results }) | undefined;
   #replay: SolutionReplay | undefined;
@@ -109,7 +115,12 @@ export class RepAttempt {
 
   /** The first answer is final, unless it is not understood. */
   give(answer: Answer): void {
-    this.#answer ??= answer;
+    if (this.#answer !== undefined) return;
+    const request = this.#options.wantsOneValue && requestForOneValue(answer, this.drawn.statement.question);
+    const grade = { passed: false, expected: '', observed: '', unclear: `${request} ${NOT_GRADED}` };
+    this.#ungraded = request ? { given: answer, grade } : undefined;
+    if (request) this.#options.onChange();
+    else this.#answer = answer;
   }
 
   /** @param reason ends it as a miss, unless it has passed */
@@ -191,7 +202,7 @@ export class RepAttempt {
   }
 
   get #toReplace(): UnclearAnswer | undefined {
-    return this.#end || this.#answer !== undefined ? undefined : this.#unclear;
+    return this.#end || this.#answer !== undefined ? undefined : (this.#ungraded ?? this.#unclear);
   }
 
   get #asked(): Check | undefined {

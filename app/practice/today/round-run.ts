@@ -99,6 +99,7 @@ export class RoundRun {
     return new RepAttempt({
       drawn,
       offersHelp,
+      wantsOneValue: this.round.mode === 'placement',
       onChange,
       number: resultsOf(this.round, evidence).length + 1,
       support: offersHelp ? memory.supportFor(drawn.summary.skill) : 'goal',

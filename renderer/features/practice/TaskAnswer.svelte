@@ -7,21 +7,35 @@
   import Html from '../lab/Html.svelte';
   import Ordering from '../lab/Ordering.svelte';
 
+  const NO_POINTS = 'An answer that Orrery does not understand earns no points.';
+
   /** It keeps what is being typed: key it by the task. */
   interface Props {
     question: QuestionView;
     answer: Answer | undefined;
     onchange: (answer: Answer) => void;
     isLocked?: boolean;
+    /** What becomes of an answer that is not one value. */
+    consequence?: string;
   }
-  let { question, answer, onchange, isLocked = false }: Props = $props();
+  let { question, answer, onchange, isLocked = false, consequence = NO_POINTS }: Props = $props();
   const id = $props.id();
   // The saved answer arrives later than the next key.
   let draft = $state.raw<Answer>();
   const shown = $derived(draft ?? answer);
   const options = $derived(question.options ?? []);
   // From the form alone. If it were left out for what the matcher accepts, it would tell right from wrong.
-  const request = $derived(isLocked ? undefined : requestForOneValue(String(shown ?? ''), question));
+  const request = $derived(isLocked ? undefined : requestForOneValue(shown, question));
+
+  let field = $state<HTMLInputElement>();
+
+  /** Leads the learner back to an answer that is not one value. False: there is none. */
+  export function askAgain(): boolean {
+    if (!request) return false;
+    field?.focus();
+    field?.closest('fieldset')?.scrollIntoView({ block: 'nearest' });
+    return true;
+  }
 
   function change(value: Answer): void {
     draft = value;
@@ -42,6 +56,7 @@
     {/each}
   {:else}
     <input
+      bind:this={field}
       class="ui-input"
       aria-labelledby={id}
       aria-describedby="{id}-notice"
@@ -53,7 +68,7 @@
       oninput={({ currentTarget }) => change(currentTarget.value)}
     />
     <div id="{id}-notice" role="status">
-      {#if request}<p>{request} An answer that Orrery does not understand earns no points.</p>{/if}
+      {#if request}<p>{request} {consequence}</p>{/if}
     </div>
   {/if}
 </fieldset>

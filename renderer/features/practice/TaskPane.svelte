@@ -34,6 +34,7 @@
   let { task, chapters, workspaces, ontype }: Props = $props();
   provideTextHost({ type: (command, machine) => ontype(command, machine) });
   let scroller = $state<HTMLElement>();
+  let answerField = $state<TaskAnswer>();
   let isChecking = $state(false);
   const canCheck = $derived(workspaces.isLive && !isChecking && !task.isSolved);
   const examConditions = $derived(workspaces.current?.examConditions ?? false);
@@ -62,6 +63,7 @@
   }
 
   async function check(): Promise<void> {
+    if (answerField?.askAgain()) return;
     if (isUnaided && task.statement.question && !task.answer?.length) {
       const message = 'You have not answered the question, and only the first check counts toward mastery.';
       if (!(await confirm({ title: 'Check without an answer?', message, action: 'Check anyway' }))) return;
@@ -106,6 +108,8 @@
     <TaskStatement html={task.statement.html} />
     {#if task.statement.question}
       <TaskAnswer
+        bind:this={answerField}
+        consequence="Your work is not checked until you do."
         question={task.statement.question}
         answer={task.answer}
         isLocked={task.isSolved}

@@ -46,15 +46,18 @@ test('a first check without an answer asks first', async () => {
   await expect.poll(() => bridge.payloadsOf('practice:check')).toEqual([{ id: 'one' }]);
 });
 
-test('an answer that is more than one value gets a notice, which does not block the check', async () => {
+test('an answer that is more than one value is asked for again, before anything is checked', async () => {
   const question = { kind: 'text', type: 'number', prompt: 'Which port?' } as const;
   const bridge = await show(taskOf('one', { statement: { html: '', question }, answer: 'port 80, I think' }));
   bridge.handle({ 'practice:answer': () => {} });
   expect(screen.getByText(/Give just the number/).closest('[role=status]')).not.toBeNull();
   await press('Check my work');
-  await expect.poll(() => bridge.payloadsOf('practice:check')).toEqual([{ id: 'one' }]);
+  expect(document.activeElement).toBe(screen.getByPlaceholderText('A number'));
+  expect(bridge.payloadsOf('practice:check')).toEqual([]);
   await fireEvent.input(screen.getByPlaceholderText('A number'), { target: { value: '80' } });
   expect(screen.queryByText(/Give just the number/)).toBeNull();
+  await press('Check my work');
+  await expect.poll(() => bridge.payloadsOf('practice:check')).toEqual([{ id: 'one' }]);
 });
 
 test('the switch to exam conditions says what it changes, and Cancel keeps the setting', async () => {
