@@ -16,7 +16,7 @@ import type { ContainersCapability } from './containers.ts';
 import type { CopiesCapability } from './copies.ts';
 import type { StandInsCapability } from './stand-ins.ts';
 import type { Write } from './past/write.ts';
-import type { ConnectionAttempt, VisitorsCapability } from './visitors.ts';
+import type { ConnectionAttempt, RequestRecord, VisitorsCapability } from './visitors.ts';
 import type { MachinesCapability } from './machines.ts';
 import type { GitCapability } from './git.ts';
 import type { NodeFactsCapability } from './node-facts/capability.ts';
@@ -248,6 +248,8 @@ export interface NodeShellCapability {
   writeFile?(node: string, path: string, text: string): void;
   /** Only on simulated nodes: grows whenever the learner presses Enter in a login. */
   linesEntered?(): number;
+  /** Only on simulated nodes: also grows when a command of the learner's ends, or `writeFile` is called. */
+  activity?(): number;
   /** Only on simulated nodes: fires just before a command of the learner's runs there. */
   readonly onWillRun?: Event<CommandOnNode>;
 }
@@ -275,6 +277,7 @@ export interface InsideCapability {
    * @param options.pod `namespace/name`: from inside this Pod, with its own resolver, instead
    * @param options.silent leaves no trace: a check that looks by itself is not something that the learner did
    * @param options.isLabHttp the simulator reports it as an `OwnRequest`
+   * @param options.onRecord called when the request has ended, well or badly, by a provider that sees its packets
    * @throws DialError and its like
    */
   get(
@@ -285,6 +288,7 @@ export interface InsideCapability {
       timeoutMs?: number;
       silent?: boolean;
       isLabHttp?: boolean;
+      onRecord?: (record: RequestRecord) => void;
       headers?: Readonly<Record<string, string>>;
     },
   ): Promise<InsideResponse>;

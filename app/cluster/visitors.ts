@@ -26,6 +26,14 @@ export interface ConnectionAttempt {
   readonly outcome: ConnectionOutcome;
 }
 
+/** What became of one request's packets. */
+export interface RequestRecord {
+  /** The last question to a DNS server. */
+  readonly lookup?: ConnectionAttempt | undefined;
+  /** From the client to the last server. Empty if the name did not resolve. */
+  readonly connections: readonly ConnectionAttempt[];
+}
+
 /** A connection on a request's way, and the Pod at its destination. */
 export interface ObservedConnection extends ConnectionAttempt {
   readonly pod?: Stored<Pod>;

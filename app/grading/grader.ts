@@ -9,6 +9,7 @@ import { runCheck, type CheckContext, type CheckResult } from './checks/index.ts
 import { hurriedLister } from './checks/named-objects.ts';
 import { listObjects } from './checks/objects.ts';
 import { runOnNode } from './checks/on-node.ts';
+import { RoundTimes, watchForEdits } from './one-moment.ts';
 import type { Goal, Scene } from './scene.ts';
 import { withStateOfPods } from './sightings/state-of-pods.ts';
 
@@ -28,6 +29,9 @@ export interface Grade extends CheckResult {
 }
 
 const WAS_BROKEN = { fallback: 'This stopped being true at some point during the step.' };
+
+/** A script that never stops writing must not keep right work from passing. It has then passed this often in a row. */
+const MOST_ROUNDS = 3;
 
 type Graded = readonly [Check, Grade];
 
@@ -79,8 +83,41 @@ export class Grader {
     this.#progress.clear();
   }
 
-  /** Whether all checks and constraints of the step pass, its question aside. */
-  async gradeWork(step: Goal, context: CheckContext): Promise<boolean> {
+  /**
+   * Whether all checks and constraints of the step pass at one moment, its question aside.
+   * @param options.isScored single checks earn points, so a round that fails must be about one moment too
+   */
+  async gradeWork(step: Goal, context: CheckContext, { isScored = false } = {}): Promise<boolean> {
+    for (let rounds = 1; ; rounds++) {
+      const wasEdited = watchForEdits(context);
+      const times = new RoundTimes(context.cluster);
+      let isReached = await this.#round(step, context, (check, judge) => times.measure(check, judge));
+      if (isReached && !wasEdited()) isReached = await this.#stillPass(times.quickChecks(), step, context);
+      const isFinal = !(isReached || isScored) || rounds === MOST_ROUNDS || context.signal.aborted;
+      if (isFinal || !wasEdited()) return isReached;
+      context.keptLists?.forget();
+    }
+  }
+
+  /**
+   * While a slow check waits, the cluster can change unseen: by a controller, or on a real node. To wait for the slow
+   * check again would delay every tick, so only the others run once more.
+   */
+  async #stillPass(quick: readonly Check[], step: Goal, context: CheckContext): Promise<boolean> {
+    if (quick.length === 0 || context.signal.aborted) return true;
+    context.keptLists?.forget();
+    return this.#round(step, context, async (check, judge) => {
+      const earlier = quick.includes(check) ? undefined : this.#grades.get(check);
+      return earlier ?? judge();
+    });
+  }
+
+  /** @param gradeOf gives a check's grade, usually by calling `judge` */
+  async #round(
+    step: Goal,
+    context: CheckContext,
+    gradeOf: (check: Check, judge: () => Promise<Grade>) => Promise<Grade>,
+  ): Promise<boolean> {
     await this.#scene.capture(step);
     const captured = this.#scene.note.captured[step.id];
     const gradeAll = async (checks: readonly Check[], withAdvice: boolean): Promise<boolean> => {
@@ -89,7 +126,7 @@ export class Grader {
       const round = { ...context, captured, requests, lists: new Map() };
       const graded = await Promise.all(
         checks.map(async (check) => {
-          const grade = await this.#judge(step, check, round);
+          const grade = await gradeOf(check, () => this.#judge(step, check, round));
           // A pass needs no advice, so it does not wait for slower checks.
           if (grade.passed) this.#keep(check, grade, context);
           return [check, grade] as const;

@@ -29,7 +29,7 @@ function entriesOf(directory: string): string[] {
 function* namesBelow(folder: string, name: string, options: FolderOptions): Generator<string> {
   const full = path.join(folder, name);
   if (!existsSync(full)) return;
-  if (!lstatSync(full).isDirectory()) return yield name;
+  if (!lstatSync(full, { throwIfNoEntry: false })?.isDirectory()) return yield name;
   const entries = entriesOf(full);
   // They come last, so that a tool's cache does not use up the number of files.
   const hidden = options.withHidden ? entries.filter((entry) => isHidden(entry) && entry !== '.git') : [];
@@ -50,6 +50,21 @@ export function readFolder(folder: string, name: string, options: FolderOptions 
     if (texts.size >= MAX_FILES) break;
   }
   return texts;
+}
+
+/** Changes whenever a file in the learner's folder is written, added or removed. It reads none of them. */
+export function folderStamp(folder: string): string {
+  const stamps: string[] = [];
+  for (const file of namesBelow(folder, '.', { withHidden: true })) {
+    try {
+      const { mtimeMs, size } = lstatSync(path.join(folder, file));
+      stamps.push(`${file} ${mtimeMs} ${size}`);
+    } catch {
+      // It was removed just now.
+    }
+    if (stamps.length >= MAX_FILES) break;
+  }
+  return stamps.join('\n');
 }
 
 /** The YAML or JSON documents of a text. None if it is malformed. */

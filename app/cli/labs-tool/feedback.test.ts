@@ -125,6 +125,60 @@ test.each([
   expect((await told())[0]).toContain(sentence);
 });
 
+const REQUEST = { id: 'reaches', http: { url: 'http://web', pod: 'default/client' } };
+const DNS = { ports: [{ protocol: 'UDP', port: 53 }] };
+const toWeb = (app: string, port: number) => ({ to: [{ podSelector: { matchLabels: { app } } }], ports: [{ port }] });
+const egress = (...rules: object[]) => ({ podSelector: {}, policyTypes: ['Egress'], egress: rules });
+
+async function startClientAndWeb(service: object = { ports: [{ port: 80 }] }): Promise<void> {
+  const containers = [{ name: 'app', image: 'busybox:1.36', command: ['sleep', '3600'] }];
+  await create('v1', 'Pod', 'client', { spec: { containers } });
+  await deploy();
+  await expose(service);
+}
+const restrict = (spec: object) => create('networking.k8s.io/v1', 'NetworkPolicy', 'mine', { spec });
+
+test.each([
+  [egress(), /dropped the DNS lookup to UDP port 53 of a Pod of `coredns` as it left Pod `client` .*no egress rule\.$/],
+  [egress({ ports: [{ port: 53 }] }), /dropped the DNS lookup .* only to `anyone on 53\/TCP` \(`mine`\)\.$/],
+  [egress(DNS, toWeb('wbe', 80)), /dropped the connection to TCP port 80 of a Pod of `web` .*\(egress\).*`app=wbe on/],
+  [egress(DNS, toWeb('web', 8080)), /TCP port 80 of .*\(egress\).*`app=web on 8080\/TCP`/],
+  [egress(DNS, ...[1, 2, 3, 4].map((port) => toWeb('web', port))), /\(egress\)\. It is selected by `mine`\.$/],
+  [{ podSelector: {} }, /from Pod `client` as it arrived at TCP port 80 of a Pod of `web` \(ingress\)/],
+])('a failed request is told with the policy that dropped it: %j', async (spec, sentence) => {
+  await open({ checks: [REQUEST] });
+  await startClientAndWeb();
+  await restrict(spec);
+  expect((await told())[0]).toMatch(sentence);
+});
+
+test.each([
+  ['http://wbe', /not known\. The lookup reached the DNS server, and got no address for that name\.$/],
+  ['http://web', /refused\. Nothing accepted the connection at TCP port 8080 of a Pod of `web`\./],
+  ['http://10.96.9.9', /No Service rule or Pod took the connection to `10\.96\.9\.9:80`\.$/],
+])('a failed request to %s is told with where it ended', async (url, sentence) => {
+  await open({ checks: [{ ...REQUEST, http: { ...REQUEST.http, url } }] });
+  await startClientAndWeb({ ports: [{ port: 80, targetPort: 8080 }] });
+  expect((await told())[0]).toMatch(sentence);
+});
+
+test('a step that holds something back keeps to the symptom of a request', async () => {
+  await open({ checks: [REQUEST], holdsBack: ['explanations'] });
+  await startClientAndWeb();
+  await restrict(egress());
+  expect(await told()).toEqual(['A test request did not get through.']);
+});
+
+test('a rule about a request is told with where it ended, and its words are only a tip', async () => {
+  await open({
+    checks: [{ id: 'any', cel: 'true' }],
+    constraints: [{ ...REQUEST, name: 'Works', failure_message: 'Mind the port.' }],
+  });
+  await startClientAndWeb();
+  await restrict(egress());
+  expect(await told()).toEqual([expect.stringContaining('dropped the DNS lookup'), 'Tip: Mind the port.']);
+});
+
 test.each([
   [{ kind: 'User', name: 'jane' }, /gives this user Role `reader`, which allows `get` on `pod` of the core group\.$/],
   [{ kind: 'Group', name: 'jane' }, /No binding names this user\. .* names Group `jane`, which is somebody else\.$/],

@@ -382,7 +382,12 @@ const grading = {
   checks: z.array(check).min(1),
   /** Rules that the task states. They hold at the start; breaking one blocks the step and shows its message at once. */
   constraints: z
-    .array(check.refine((one) => one.name && one.failure_message, 'a constraint needs name and failure_message'))
+    .array(
+      check.refine(
+        (one) => one.name && (Boolean(one.failure_message) || one.http),
+        'a constraint needs name and failure_message',
+      ),
+    )
     .default([]),
   /** CEL expressions, evaluated when the step opens. Checks read the values as `captured.NAME`. */
   capture: z.record(z.string(), z.string()).default({}),

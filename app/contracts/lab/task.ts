@@ -55,7 +55,8 @@ const finalCheck = check
 const constraint = finalCheck
   /** With `deduction`, breaking it costs that many points instead of all. */
   .safeExtend({ deduction: z.number().int().positive().optional() })
-  .refine((one) => one.failure_message, 'needs a failure_message');
+  // A failed request tells where it ended.
+  .refine((one) => Boolean(one.failure_message) || one.http, 'needs a failure_message');
 /** Without `answer`, the proofs answer the task's question correctly. */
 const taskRoute = route.extend({ solve: route.shape.solve.default([]), answer: literal.transform(String).optional() });
 

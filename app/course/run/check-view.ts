@@ -75,8 +75,8 @@ function failure(check: Check, role: Role, grade: Grade, isHidden: boolean, sent
   const { needsReset, error, lasting, outage, isHintNew } = grade;
   const remark = remarkOn(check, grade);
   const words = inlineHtml(joined([check.failure_message, grade.advice]));
-  // A rule has one way to be broken, so its words say what has happened.
-  const isRule = role === 'constraint' || needsReset === true;
+  // A rule has one way to be broken, so its words say what has happened. A request can fail in many.
+  const isRule = (role === 'constraint' && !check.http) || needsReset === true;
   const finding = joined([
     inlineHtml(circumstances(grade, isHidden)),
     isRule && !grade.lacksWitness && words,
@@ -103,12 +103,16 @@ function identityOf({ name, id, answer }: Check, role: Role): Pick<CheckView, 'i
   return { id, name: inlineHtml(title), role };
 }
 
-/** As a graded task shows it, with what it expected and found. */
-export function checkView(check: Check, role: Role, grade: Grade | undefined): CheckView {
+/**
+ * As a graded task shows it, with what it expected and found.
+ * @param isOver the work was handed in, so where a request ended gives nothing away
+ */
+export function checkView(check: Check, role: Role, grade: Grade | undefined, isOver = false): CheckView {
   if (!grade) return { ...identityOf(check, role), state: 'unknown' };
   const { passed, advice, expected, observed, seen } = grade;
   if (passed) return { ...identityOf(check, role), state: 'passing', ...(advice && { finding: inlineHtml(advice) }) };
-  const sentence = check.seen && wasJudged(grade) ? inlineHtml(check.seen) : undefined;
+  const written = check.seen && wasJudged(grade) ? inlineHtml(check.seen) : undefined;
+  const sentence = isOver && seen?.ending ? htmlOf(seen.ending) : written;
   return {
     ...failure(check, role, grade, false, sentence),
     ...(expected ? { expected } : {}),

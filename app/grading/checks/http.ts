@@ -1,8 +1,11 @@
 import { OrreryError } from '../../base/errors/index.ts';
+import type { RequestRecord } from '../../cluster/visitors.ts';
+import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { failureSighting, NO_ADDRESS, responseSighting } from '../sightings/http-sightings.ts';
+import { requestEnd } from '../sightings/request-end.ts';
 import { targetSighting } from '../sightings/request-targets.ts';
 import type { Sighting } from '../sightings/sighting.ts';
-import type { CheckResult, CheckType } from './check.ts';
+import type { CheckContext, CheckResult, CheckType } from './check.ts';
 import { fillExpressions } from './expression.ts';
 
 /** The providers' errors for a request that never left its sender. */
@@ -18,10 +21,28 @@ export const http: CheckType<'http'> = {
   },
 };
 
-/** Adds what the request was sent to. One that is meant to fail has no target to blame. */
-async function withTarget(seen: Sighting, ...request: Parameters<typeof targetSighting>): Promise<Sighting> {
-  const { objects = [], detail } = request[1].fails ? {} : await targetSighting(...request).catch((): Sighting => ({}));
-  return { ...seen, objects, ...(detail && { detail: `${seen.detail} ${detail}` }) };
+interface Sent {
+  readonly url: string;
+  readonly spec: CheckSpecs['http'];
+  /** The response's status, or the error with which the request failed. */
+  readonly outcome: number | string;
+  readonly record: RequestRecord | undefined;
+}
+
+/** Adds where the request ended, and what it was sent to. One that is meant to fail has no target to blame. */
+async function withPath(
+  seen: Sighting,
+  { url, spec, outcome, record }: Sent,
+  context: CheckContext,
+): Promise<Sighting> {
+  const target = spec.fails ? {} : await targetSighting(url, spec, outcome, context).catch((): Sighting => ({}));
+  const end = record && (await requestEnd(record, spec.pod, context).catch(() => undefined));
+  // With a response, the target is a route or a Service that did pass the request on.
+  const serviceSays = end && typeof outcome === 'string' ? end.serviceSays : 'more';
+  const ofTarget = serviceSays === 'nothing' ? '' : target.detail;
+  const ofRecord = serviceSays === 'same' && ofTarget ? '' : end?.sentence;
+  const ending = [ofRecord, ofTarget].filter(Boolean).join(' ');
+  return { ...seen, objects: target.objects ?? [], ...(ending && { ending, detail: `${seen.detail} ${ending}` }) };
 }
 
 const once: CheckType<'http'> = {
@@ -58,9 +79,11 @@ const once: CheckType<'http'> = {
         ...failed('the cluster clock is paused', 'No request can be sent while the clock is paused.'),
         error: 'paused',
       };
+    let record: RequestRecord | undefined;
     try {
       const answer = await inside.get(url, {
         silent: true,
+        onRecord: (recorded) => (record = recorded),
         ...(node ? { node } : {}),
         ...(pod ? { pod } : {}),
         ...(host ? { headers: { Host: host } } : {}),
@@ -79,19 +102,24 @@ const once: CheckType<'http'> = {
         expected,
         observed: `${answer.code}: ${answer.body.slice(0, 80)}`,
         ...(!matches && {
-          seen: await withTarget(responseSighting(url, spec, answer), url, spec, answer.code, context),
+          seen: await withPath(
+            responseSighting(url, spec, answer),
+            { url, spec, outcome: answer.code, record },
+            context,
+          ),
         }),
       };
     } catch (error) {
       const observed = error instanceof Error ? error.message : String(error);
       const wasSent = !(error instanceof OrreryError && NOT_SENT.includes(error.code));
+      if (fails && wasSent && observed.includes(expectedError)) return { passed: true, expected, observed };
       const seen = {
-        ...(await withTarget(failureSighting(url, spec, observed), url, spec, observed, context)),
+        ...(await withPath(failureSighting(url, spec, observed), { url, spec, outcome: observed, record }, context)),
         ...(!wasSent && { symptom: 'No test request could be sent.' }),
       };
       if (fails && !wasSent)
         return { passed: false, expected, observed: `no request was sent: ${observed}`, seen, lacksWitness: true };
-      return { passed: fails === true && observed.includes(expectedError), expected, observed, seen };
+      return { passed: false, expected, observed, seen };
     }
   },
 };

@@ -11,6 +11,8 @@ export interface Sighting {
   readonly detail?: string;
   /** The detail tells a field's value, which says more than a state such as "not ready". */
   readonly isValue?: boolean;
+  /** The part of the detail that tells where a request ended. A task shows it beside the request's error. */
+  readonly ending?: string;
   /** What the detail is about. Unless the task or the check's name mentions it, finding that out may be the exercise. */
   readonly about?: string;
   /** The objects that were read, or that a request was sent to. */

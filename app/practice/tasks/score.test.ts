@@ -41,3 +41,12 @@ test("a learner sees the check's message, and not the error of its expression", 
   expect(checks[2]?.finding).toBe('Keep it.');
   expect(JSON.stringify(checks)).not.toContain('No such key');
 });
+
+test('tells where a request ended only once the work was handed in', () => {
+  const rule = { ...task.constraints[0]!, http: { url: 'http://web' }, failure_message: 'Mind the port.' };
+  const grade = { passed: false, expected: '', observed: 'no answer', seen: { ending: 'It was dropped.' } };
+  const viewOf = (isOver: boolean) =>
+    scoreTask({ ...task, constraints: [rule] }, new Map([[rule.id, grade]]), { isOver }).checks.at(-1);
+  expect(viewOf(true)).toMatchObject({ finding: 'It was dropped.', tip: 'Mind the port.' });
+  expect(viewOf(false)).not.toHaveProperty('finding');
+});

@@ -5,7 +5,11 @@ import { checkView } from '../../course/run/check-view.ts';
 import type { Results } from '../../grading/grader.ts';
 
 /** A check earns its points when it passes. A broken constraint costs its deduction, or else all points. */
-export function scoreTask({ checks, constraints }: Pick<Task, 'checks' | 'constraints'>, results: Results): TaskResult {
+export function scoreTask(
+  { checks, constraints }: Pick<Task, 'checks' | 'constraints'>,
+  results: Results,
+  { isOver = false } = {},
+): TaskResult {
   // A constraint's expression throws when the object that it protects is gone. Only an unreachable cluster leaves it open.
   function isBroken({ id }: Check): boolean {
     const grade = results.get(id);
@@ -17,12 +21,12 @@ export function scoreTask({ checks, constraints }: Pick<Task, 'checks' | 'constr
   const points = Math.max(0, sum(checks.filter(({ id }) => results.get(id)?.passed)) - lost);
   const views: TaskCheckView[] = [
     ...checks.map((check) => ({
-      ...checkView(check, check.answer ? 'answer' : 'goal', results.get(check.id)),
+      ...checkView(check, check.answer ? 'answer' : 'goal', results.get(check.id), isOver),
       ...(results.get(check.id)?.unclear && { isUnclear: true }),
       points: check.points,
     })),
     ...constraints.map((check) => ({
-      ...checkView(check, 'constraint', results.get(check.id)),
+      ...checkView(check, 'constraint', results.get(check.id), isOver),
       ...(isBroken(check) && { state: 'failing' as const }),
       ...(check.deduction && { deduction: check.deduction }),
       points: 0,

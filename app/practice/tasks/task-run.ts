@@ -127,7 +127,7 @@ export class TaskRun {
   async grade(answer?: AnswerSource, options: GradingOptions = {}): Promise<TaskResult> {
     const result = await this.#inTurn(async () => {
       if (!this.#isReady) return undefined;
-      const score = scoreTask(this.#goal, await this.#settledResults(answer, options));
+      const score = scoreTask(this.#goal, await this.#settledResults(answer, options), { isOver: true });
       // The score stands even if a real cluster cannot be listed once more.
       const changes = await leftBehind(this.drawn.task, score, this.context()).catch(() => []);
       return changes.length > 0 ? { ...score, leftBehind: changes } : score;
@@ -258,7 +258,7 @@ export class TaskRun {
     // A request whose packets are dropped would wait for its timeout in real time.
     const sendsRequests = [...goal.checks, ...goal.constraints].some(({ http }) => http);
     const hurried = hurry(isHurried && sendsRequests ? context.cluster.capability('time') : undefined);
-    await this.#grader.gradeWork(goal, context).finally(() => hurried.dispose());
+    await this.#grader.gradeWork(goal, context, { isScored: true }).finally(() => hurried.dispose());
     const question = goal.checks.find((check) => check.answer);
     if (question) {
       const given = typeof answer === 'function' ? await answer() : answer;

@@ -33,6 +33,7 @@ export interface InsideRequest {
   /** All Pods now, to name the one that answered. */
   readonly pods: () => Iterable<Pod>;
   readonly capture?: Capture;
+  readonly lookupCapture?: Capture;
 }
 
 /** One HTTP GET from a network namespace: what `curl` there would do. */
@@ -46,6 +47,7 @@ export async function requestFrom({
   trace,
   pods,
   capture = new Capture(),
+  lookupCapture,
 }: InsideRequest): Promise<InsideResponse> {
   const { hostname, port, pathname, search } = new URL(url);
   const number = Number(port || 80);
@@ -59,9 +61,11 @@ export async function requestFrom({
     () => abort.abort(new Error(`no answer within ${timeoutMs / 1000} s`)),
     () => {},
   );
+  const dial: typeof namespace.dial = (host, dnsPort, signal, protocol) =>
+    namespace.dial(host, dnsPort, signal, protocol, lookupCapture);
   try {
     const connection = await namespace.dial(
-      resolver ? await resolveBy(namespace, clock, resolver, hostname) : (await namespace.resolve(hostname))[0]!,
+      resolver ? await resolveBy({ dial }, clock, resolver, hostname) : (await namespace.resolve(hostname))[0]!,
       number,
       abort.signal,
       'tcp',

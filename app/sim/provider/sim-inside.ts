@@ -12,8 +12,10 @@ export function simInside(current: () => SimCluster, report: (request: PodReques
       const sim = current();
       const { namespace, resolver } = await placeOf(sim, options);
       const capture = new Capture();
+      const lookupCapture = new Capture();
       const response = requestFrom({
         capture,
+        lookupCapture,
         namespace,
         resolver,
         url,
@@ -23,7 +25,7 @@ export function simInside(current: () => SimCluster, report: (request: PodReques
         // What comes from outside is seen where the load balancer hands it on.
         trace: options.silent || !resolver ? undefined : sim.trace,
         pods: () => sim.apiServer.cache.list('pods') as readonly Pod[],
-      });
+      }).finally(() => options.onRecord?.({ lookup: lookupCapture.attempts[0], connections: capture.attempts }));
       if (!options.isLabHttp) return response;
       // The caller gets the error. The capture holds its reason.
       const answer = await response.catch(() => undefined);

@@ -19,15 +19,20 @@ export function simNodeShells(
 ): NodeShellCapability {
   const findNode = (name: string): SimNode | undefined => sim().presentNodes.find(({ config }) => config.name === name);
   let linesEntered = 0;
+  let otherActivity = 0;
   const onWillRun = new Emitter<CommandOnNode>();
   function reportCommand(node: string, commandLine: string): () => void {
     let reportEnd = (): void => {};
     onWillRun.fire({ node, commandLine, ended: new Promise((resolve) => (reportEnd = resolve)) });
-    return reportEnd;
+    return () => {
+      otherActivity++;
+      reportEnd();
+    };
   }
   return {
     onWillRun: onWillRun.event,
     linesEntered: () => linesEntered,
+    activity: () => linesEntered + otherActivity,
     nodes: () => sim().presentNodes.map(({ config }) => config.name),
     open(name, command, programs) {
       const node = findNode(name);
@@ -66,6 +71,7 @@ export function simNodeShells(
     writeFile(name, path, text) {
       const files = findNode(name)?.machine.files;
       if (!files) throw new Error(`There is no node ${name}.`);
+      otherActivity++;
       files.makeDirectories(parentOf(path), 0o755);
       files.write(path, new TextEncoder().encode(text));
     },

@@ -37,11 +37,15 @@ export function policiesFor(
   direction: Direction,
   { objects }: Pick<ObjectIndex, 'objects'>,
 ): Stored<NetworkPolicy>[] {
-  if (typeof pod === 'string' || pod.spec?.hostNetwork) return [];
-  return objects
-    .list<NetworkPolicy>('NetworkPolicy', pod.metadata.namespace)
-    .filter(({ spec }) => spec?.policyTypes?.some((type) => type.toLowerCase() === direction))
-    .filter(({ spec }) => matchesSelector(pod.metadata.labels, spec?.podSelector ?? {}));
+  if (typeof pod === 'string') return [];
+  const policies = objects.list<NetworkPolicy>('NetworkPolicy', pod.metadata.namespace);
+  return policies.filter((policy) => isolates(policy, pod, direction));
+}
+
+export function isolates({ metadata, spec }: Stored<NetworkPolicy>, pod: Stored<Pod>, direction: Direction): boolean {
+  if (pod.spec?.hostNetwork || metadata.namespace !== pod.metadata.namespace) return false;
+  const hasDirection = spec?.policyTypes?.some((type) => type.toLowerCase() === direction) ?? false;
+  return hasDirection && matchesSelector(pod.metadata.labels, spec?.podSelector ?? {});
 }
 
 function rulesOf({ spec }: Stored<NetworkPolicy>, direction: Direction): Rule[] {

@@ -1,0 +1,127 @@
+// Where a check's request ended, from the record of its own packets. Only the simulator keeps one.
+import { openingsOf } from '../../cluster/descriptions/network.ts';
+import type { ConnectionAttempt, RequestRecord } from '../../cluster/visitors.ts';
+import type { NetworkPolicy, Pod, Stored } from '../../contracts/k8s/index.ts';
+import { isFinished } from '../../explain/objects/pods.ts';
+import { isolates, type Direction } from '../../explain/why/causes/network-policies.ts';
+import type { CheckContext } from '../checks/check.ts';
+import { listObjects } from '../checks/objects.ts';
+import { code, listed } from './sighting.ts';
+
+/** More would bury the hop. */
+const MOST_OPENINGS = 4;
+
+export interface RequestEnd {
+  readonly sentence: string;
+  /** What the Service that the request was sent to says about it: the same in more detail, more, or nothing. */
+  readonly serviceSays: 'same' | 'more' | 'nothing';
+}
+
+const SERVICE_SAYS: Readonly<Record<ConnectionAttempt['outcome'], RequestEnd['serviceSays']>> = {
+  'no-endpoints': 'same',
+  'no-host': 'same',
+  refused: 'more',
+  connected: 'more',
+  'egress-denied': 'nothing',
+  'ingress-denied': 'nothing',
+  lost: 'nothing',
+};
+
+/** One connection, and the Pods at its ends. */
+interface Hop extends ConnectionAttempt {
+  readonly from: Stored<Pod> | undefined;
+  readonly to: Stored<Pod> | undefined;
+  readonly protocol: 'TCP' | 'UDP';
+}
+
+/** A Service picks another Pod in each round, so a generated name would make the finding flicker. */
+function nameOf({ metadata: { name, labels, ownerReferences } }: Stored<Pod>): string {
+  const owner = ownerReferences?.find(({ controller, kind }) => controller && kind !== 'Node');
+  if (!owner) return `Pod ${code(name)}`;
+  return `a Pod of ${code(owner.name.replace(`-${labels?.['pod-template-hash']}`, ''))}`;
+}
+
+const destinationOf = ({ to, address, protocol, port }: Hop): string =>
+  `${protocol} port ${port} of ${to ? nameOf(to) : code(address)}`;
+
+/** What the policies that isolate the Pod allow instead. */
+async function policiesOf(pod: Stored<Pod>, direction: Direction, context: CheckContext): Promise<string> {
+  const all = (await listObjects({ kind: 'NetworkPolicy' }, context)) as readonly Stored<NetworkPolicy>[];
+  const policies = all.filter((policy) => isolates(policy, pod, direction));
+  if (policies.length === 0) return '';
+  const openings = policies.flatMap((policy) =>
+    openingsOf(policy, direction).map((opening) => `${code(opening)} (${code(policy.metadata.name)})`),
+  );
+  const way = direction === 'egress' ? 'egress only to' : 'ingress only from';
+  if (openings.length > 0 && openings.length <= MOST_OPENINGS) return `Its policies allow ${way} ${listed(openings)}.`;
+  const names = listed(policies.map(({ metadata }) => code(metadata.name)));
+  return `It is selected by ${names}${openings.length === 0 ? `, with no ${direction} rule` : ''}.`;
+}
+
+async function denial(hop: Hop, direction: Direction, subject: string, context: CheckContext): Promise<string> {
+  const isolated = direction === 'egress' ? hop.from : hop.to;
+  const sender = hop.from ? nameOf(hop.from) : 'the client';
+  const place =
+    direction === 'egress'
+      ? `to ${destinationOf(hop)} as it left ${sender} (egress)`
+      : `from ${sender} as it arrived at ${destinationOf(hop)} (ingress)`;
+  const policies = isolated ? await policiesOf(isolated, direction, context) : '';
+  return `A NetworkPolicy dropped ${subject} ${place}. ${policies}`.trim();
+}
+
+/** Undefined if it arrived. @param subject what was sent */
+async function lossOf(hop: Hop, subject: string, context: CheckContext): Promise<string | undefined> {
+  const { dialled, port, ruleNode } = hop;
+  switch (hop.outcome) {
+    case 'egress-denied':
+      return denial(hop, 'egress', subject, context);
+    case 'ingress-denied':
+      return denial(hop, 'ingress', subject, context);
+    case 'no-endpoints':
+      return `The Service rule for ${code(`${dialled}:${port}`)} on ${code(ruleNode ?? '')} has no endpoint for ${subject}.`;
+    case 'no-host':
+      return ruleNode
+        ? `A Service rule on ${code(ruleNode)} sent ${subject} to an address that no running Pod has.`
+        : `No Service rule or Pod took ${subject} to ${code(`${dialled}:${port}`)}.`;
+    case 'refused':
+      return `Nothing accepted ${subject} at ${destinationOf(hop)}.`;
+    case 'lost':
+      return `The network lost ${subject} on its way to ${destinationOf(hop)}.`;
+    case 'connected':
+      return undefined;
+  }
+}
+
+/**
+ * Undefined if every connection was made, so that the response or the error says all that is known.
+ * @param client `NAMESPACE/NAME`, if a Pod sent the request
+ */
+export async function requestEnd(
+  { lookup, connections }: RequestRecord,
+  client: string | undefined,
+  context: CheckContext,
+): Promise<RequestEnd | undefined> {
+  const last = connections.at(-1) ?? lookup;
+  if (!last) return undefined;
+  // A request can fail while the API server is down, and its record still stands.
+  const pods = (await listObjects({ kind: 'Pod' }, context).catch(() => [])) as readonly Stored<Pod>[];
+  const podAt = (address: string): Stored<Pod> | undefined =>
+    pods.find((pod) => pod.status?.podIP === address && !pod.spec?.hostNetwork && !isFinished(pod));
+  const before = connections.at(-2);
+  const from = before
+    ? podAt(before.address)
+    : pods.find(({ metadata }) => `${metadata.namespace}/${metadata.name}` === client);
+  const ends = { ...last, from, to: podAt(last.address) };
+  if (connections.length === 0) {
+    const loss = await lossOf({ ...ends, protocol: 'UDP' }, 'the DNS lookup', context);
+    if (loss) return { sentence: loss, serviceSays: 'nothing' };
+    return { sentence: 'The lookup reached the DNS server, and got no address for that name.', serviceSays: 'more' };
+  }
+  const isPassedOn = from && before;
+  const sentence = await lossOf({ ...ends, protocol: 'TCP' }, 'the connection', context);
+  if (!sentence) return undefined;
+  // A denial names the sender itself.
+  const reached =
+    isPassedOn && !last.outcome.endsWith('-denied') ? `It reached ${nameOf(from)}, which connected onward. ` : '';
+  return { sentence: reached + sentence, serviceSays: SERVICE_SAYS[last.outcome] };
+}
