@@ -1,4 +1,5 @@
 // Names that stand for several components, in `lab component` and in a chapter's actions and checks.
+import { closestOrLonger } from '../base/text/similar.ts';
 import { COMPONENT_LABELS, kindOf } from '../shared/diagram/parts.ts';
 import type { Cluster } from './cluster.ts';
 
@@ -14,6 +15,16 @@ const CONTROL_PLANE = [
 
 /** Together, these stand for all eight components. */
 export const COMPONENT_GROUPS = ['control-plane', 'container-runtime', 'kubelet', 'kube-proxy'];
+
+export const meansEverything = (typed: string): boolean => /^(-{0,2}all|-a|everything|cluster|\*)$/i.test(typed);
+
+/** The component or group that an unknown name most likely means. @param ids of the cluster's components */
+export function nearestComponent(typed: string, ids: readonly string[]): string | undefined {
+  const known = [...new Set([...COMPONENT_GROUPS, ...ids.map(kindOf), ...ids])];
+  const labels = [...COMPONENT_LABELS].filter(([, name]) => known.includes(name)).map(([label]) => label);
+  const meant = known.find((name) => name === `kube-${typed}`) ?? closestOrLonger(typed, [...known, ...labels]);
+  return meant && (COMPONENT_LABELS.get(meant) ?? meant);
+}
 
 /** The names in the words of a command. A label of two words, such as `API server`, needs no quotes. */
 export function namesIn(words: readonly string[]): string[] {

@@ -59,6 +59,14 @@ test('takes the names that the map shows', async () => {
   expect(await lab.run('component stop API server')).toBe('kube-apiserver stopped\n');
 });
 
+test('takes the usual short names, and answers a slip with the nearest name alone', async () => {
+  expect(await lab.run('component stop controller-manager')).toBe('kube-controller-manager stopped\n');
+  expect(await lab.run('component start controller manager')).toBe('kube-controller-manager started\n');
+  expect(await lab.run('component start api-server')).toBe('kube-apiserver started\n');
+  expect(await lab.run('component start etcd kube-schedular')).toMatch(/\nDid you mean kube-scheduler\?\n$/);
+  expect(await lab.run('component start all')).not.toContain('lab component start');
+});
+
 test('`all` stops nothing, and is told a command that stops everything', async () => {
   const stopped = () => lab.cluster.sim.components.filter(({ running }) => !running).map(({ id }) => id);
   const [, command] = /run: lab (.*)/.exec(await lab.run('component stop all'))!;

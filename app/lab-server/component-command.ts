@@ -1,5 +1,11 @@
 import { OrreryError } from '../base/errors/index.ts';
-import { COMPONENT_GROUPS, componentsNamed, namesIn } from '../cluster/component-groups.ts';
+import {
+  COMPONENT_GROUPS,
+  componentsNamed,
+  meansEverything,
+  namesIn,
+  nearestComponent,
+} from '../cluster/component-groups.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { PartView } from '../contracts/ipc/map.ts';
 import { healthIn, healthOf } from '../shared/component-health.ts';
@@ -55,7 +61,7 @@ export const componentCommand: LabCommand = {
       await Promise.all(outcomes);
       // The learner must know of the switches that did work.
       if (switched.length > 0) (error as Error).message += ` Before that: ${told(', ')}.`;
-      throw withGroups(error, verb);
+      throw withRemedy(error, verb, ids[switched.length] ?? '', before);
     }
     await Promise.all(outcomes);
     if (report().some(({ hasFailed }) => hasFailed)) throw new Error(told('\n'));
@@ -63,11 +69,17 @@ export const componentCommand: LabCommand = {
   },
 };
 
-/** A cluster lists only its single components. Whoever tries `all` needs the names of the groups. */
-function withGroups(error: unknown, verb: string): unknown {
+/** It never offers to start everything, which would end a lesson that starts the components one by one. */
+function withRemedy(error: unknown, verb: string, typed: string, parts: readonly PartView[]): unknown {
   if (!(error instanceof OrreryError) || error.code !== 'unknown-part') return error;
-  const remedy = `${error.remedy}\nFor the control plane and all workers, run: lab component ${verb} ${COMPONENT_GROUPS.join(' ')}`;
-  return new OrreryError(error.code, error.message, { remedy });
+  const saying = (remedy: string): OrreryError => new OrreryError(error.code, error.message, { remedy });
+  if (meansEverything(typed)) {
+    const command = `lab component stop ${COMPONENT_GROUPS.join(' ')}`;
+    return verb === 'stop' ? saying(`For the control plane and all workers, run: ${command}`) : error;
+  }
+  const ids = parts.map(({ id }) => id);
+  const meant = nearestComponent(typed, ids);
+  return meant && meant !== typed ? saying(`Did you mean ${meant}?`) : error;
 }
 
 interface Outcome {

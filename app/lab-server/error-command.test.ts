@@ -53,6 +53,10 @@ it.each([
   expect(help?.fix).toBe(fix);
 });
 
+it('takes no word that was searched for in a log for a placeholder', async () => {
+  expect(await explain('kubectl logs web | grep ID', 'error: the order has no ID', { exitCode: 0 })).toBeUndefined();
+});
+
 it('does not say that kubectl waits when it was told not to', async () => {
   const typed = 'kubectl delete configmap leaving -n kube-public --wait=false; sleep 60';
   const output = 'configmap "leaving" deleted from kube-public namespace';

@@ -56,7 +56,7 @@ test(
     await press('Finish');
     await expect(page.getByRole('button', { name: /^Played A restart by hand/ })).toContainText('1 of 3 right');
     await page.keyboard.press('ControlOrMeta+Shift+H');
-    await press(/^Review 1 skill/);
+    await press(/^Today: 1 skill/);
     await expect(pane.getByRole('heading', { name: 'Two crashes' })).toBeVisible();
     await new Learner(window).run('kubectl delete deployment shop', 'deleted');
     await expect(pane).toContainText('will play on a fresh cluster');

@@ -66,7 +66,7 @@ test('Home leads with a task that was tried, and offers a round on what was miss
   await showHome('cka');
   expect(headline()).toBe('half');
   expect(screen.queryByRole('button', { name: 'Open the task' })).not.toBeNull();
-  expect(screen.queryByRole('button', { name: /Review 2 skills/ })).not.toBeNull();
+  expect(screen.queryByRole('button', { name: /Today: 2 skills/ })).not.toBeNull();
 });
 
 test('another goal does not lead with the exam’s score', async () => {

@@ -121,22 +121,22 @@ const chapters = Object.entries({ 'first-app': 'Known', manifests: 'Known too', 
 const ROUND = { done: 0, left: 6, minutes: 7 };
 
 test.each([
-  ['on the day of a placement', undefined, { placedTodayAt: 2 }, 'Unknown', ['Review 6 skills · 7 min']],
+  ['on the day of a placement', undefined, { placedTodayAt: 2 }, 'Unknown', ['Today: 6 skills · 7 min']],
   ['on a later day', undefined, {}, 'Recall 6 skills', ['Back to “playground”', 'Go on with “Unknown”']],
   [
     'straight after a chapter',
     undefined,
     { isRoundTooSoon: true },
     'playground',
-    ['Review 6 skills · 7 min', 'Go on with “Unknown”'],
+    ['Today: 6 skills · 7 min', 'Go on with “Unknown”'],
   ],
-  ['with a goal', 'ship', {}, 'Unknown', ['Review 6 skills · 7 min', 'Back to “playground”']],
+  ['with a goal', 'ship', {}, 'Unknown', ['Today: 6 skills · 7 min', 'Back to “playground”']],
   [
     'in a round of What if',
     'ship',
     { openWhatIf: { planned: undefined, left: 1 } },
     'Unknown',
-    ['Review 6 skills · 7 min', 'Back to “playground”', 'Finish your round of What if · 1 left'],
+    ['Today: 6 skills · 7 min', 'Back to “playground”', 'Finish your round of What if · 1 left'],
   ],
   [
     'in a round',

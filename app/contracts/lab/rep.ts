@@ -15,6 +15,8 @@ export const repHeaderSchema = taskHeaderSchema.pick({ id: true, title: true, ch
     name: z.string().min(1),
     /** It is the main idea of its chapter, which placement asks for. */
     main: z.boolean().optional(),
+    /** A second skill of the chapter, which placement asks for too if `main` alone says too little. */
+    confirmedBy: id.optional(),
     /** The steps or drills of the chapter that teach it. */
     steps: z.array(id).min(1),
     /** A heading of the chapter. Without it, the text before the first heading teaches the skill. */

@@ -14,6 +14,8 @@ export interface Skill {
   readonly chapter: string;
   /** It is the main idea of its chapter. No other skill lets a learner skip that chapter. */
   readonly main?: boolean | undefined;
+  /** Placement skips the chapter only if this skill is passed too. */
+  readonly confirmedBy?: string | undefined;
   /** The steps or drills of the chapter that teach it. */
   readonly steps: readonly string[];
   /** The heading under which the chapter teaches it. Undefined: its opening. */

@@ -13,6 +13,7 @@ import type { Run } from './record/evidence.ts';
 import { failedPodRequest } from './record/pod-request.ts';
 import { SESSION } from './rules/access.ts';
 import { AFTER_INTERRUPT, OTHERWISE, REFUSALS, WHILE_RUNNING } from './rules/index.ts';
+import { LEFT_PLACEHOLDER } from './rules/placeholder.ts';
 import { apply, isAbout, type Rules } from './rules/rule.ts';
 import { SYMPTOMS } from './rules/requests.ts';
 import type { Problem } from './search/problem.ts';
@@ -33,7 +34,7 @@ const NO_WORDS = { words: [{ text: '', raw: '', start: 0, end: 0 }], others: [] 
 
 const FROM_RECORD = { 'recorded-api-request': failedApiRequest, 'recorded-pod-request': failedPodRequest };
 
-/** Asks the record, then the named rules, then the validator, then the general rules. `surroundings` is called only when needed. */
+/** Looks for a placeholder. Then asks the record, the named rules, then the validator, then the general rules. `surroundings` is called only when needed. */
 export async function explainFailure(
   finished: FinishedCommand,
   surroundings: () => Promise<Surroundings>,
@@ -102,7 +103,7 @@ export async function explainFailure(
 
   const ofPipeline = !hasSucceeded && PIPELINE_STEP.test(output) && (await explainPipeline(finished, await commands()));
   if (ofPipeline) return ofPipeline;
-  const found = (await byRecord()) ?? (await byText());
+  const found = (!isRunning && (await byRules(LEFT_PLACEHOLDER))) || ((await byRecord()) ?? (await byText()));
   if (!found) return undefined;
   const [command, advice] = found;
   const help = keepingStepNames(command, advice);

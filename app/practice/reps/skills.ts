@@ -52,6 +52,9 @@ export function* skillProblems(
     else if (position(needed) > position(skill) && !taughtIn.chapter.needs.includes(needed.chapter))
       yield `it needs ${id}, which a later chapter teaches`;
   }
+  const isOtherOfChapter = ({ id, chapter }: Skill): boolean => id !== skill.id && chapter === skill.chapter;
+  if (skill.confirmedBy && !skills.filter(isOtherOfChapter).some(({ id }) => id === skill.confirmedBy))
+    yield `${skill.chapter} has no other skill ${skill.confirmedBy}`;
   if (needsItself(skill, skills)) yield 'its needs lead back to itself';
 }
 

@@ -9,7 +9,7 @@ import { TaskLibrary } from '../tasks/library.ts';
 import type { CourseSkill } from './course-skills.ts';
 import type { Evidence } from './evidence.ts';
 import { placedBy, restOf, roundFor } from './rounds.ts';
-import { repOf } from './testing.ts';
+import { repOf, stepOf } from './testing.ts';
 
 const LABS = path.join(import.meta.dirname, '../../../labs');
 const reps = new RepLibrary(LABS);
@@ -78,6 +78,19 @@ test('the placement for the CKA asks about administration', () => {
   expect(place('cka', () => true).asked.flatMap(({ competencies }) => competencies)).toEqual(
     expect.arrayContaining(topics),
   );
+});
+
+test('one repaired kubelet does not skip the chapter on repairs', () => {
+  expect(place('cka', () => true).known).toContain('broken-node');
+  expect(place('cka', ({ id }) => id !== 'repair-static-pod').known).not.toContain('broken-node');
+});
+
+test('a placement that ended when the kubelet was enough keeps its recommendation', () => {
+  const round = { id: 'old', mode: 'placement', size: 18, exam: 'cka' } as const;
+  const passed = repOf('repair-kubelet', 1, 'pass', { source: 'placement', round: 'old', roundSize: 18, exam: 'cka' });
+  const assumed: Evidence = { ...stepOf('repair-static-pod', 1), source: 'assumed', result: 'met' };
+  const learner = { skills, evidence: [passed, assumed], today: 2 };
+  expect([placedBy(round, learner), restOf(round, learner)]).toEqual([['broken-node'], []]);
 });
 
 test('an interrupted placement goes on only for the same exam', () => {

@@ -28,7 +28,7 @@ export function nextExamProbe(
   if (hasPassedNothing && asked.length - uncounted.length >= EXAMS[exam].domains.length) return undefined;
   // No rep could follow the last one to rule out a guess.
   const isLast = probes.length === EXAM_PLACEMENT_REPS - 1;
-  const candidates = isLast ? open.filter((skill) => !isQuestion(skill)) : open;
+  const candidates = isLast ? open.filter((skill) => !isQuestion(skill) && !skill.confirmedBy) : open;
   return candidates.toSorted(byUrgency(exam, asked, skills))[0];
 }
 

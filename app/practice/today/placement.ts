@@ -19,6 +19,8 @@ export interface Probe {
   readonly isForExam?: boolean;
   /** Its answers were not understood. Its chapter gets no verdict, and is left to a later placement. */
   readonly isUncounted?: boolean;
+  /** Its placement has given its recommendation, which stands although a second rep is asked for today. */
+  readonly isConcluded?: boolean;
 }
 
 /** By chapter: whether the learner knows it. A chapter that was not asked about has no entry. */
@@ -30,14 +32,15 @@ const isGuessable = ({ sort }: CourseSkill): boolean => sort === 'predict';
 const isUndecided = (chapter: string, probes: readonly Probe[]): boolean =>
   probes.some(({ skill, isUncounted }) => isUncounted && skill.chapter === chapter);
 
-/** A pass that may have been a guess needs a second one. */
+/** A pass that may have been a guess, or that shows too little of its chapter, needs a second one. */
 export function verdictsOf(skills: readonly CourseSkill[], probes: readonly Probe[]): Verdicts {
   const verdicts = new Map<string, boolean>();
-  for (const { skill, isForExam } of probes) {
+  for (const { skill, isForExam, isConcluded } of probes) {
     const asked = probes.filter((probe) => probe.skill.chapter === skill.chapter);
     const isKnown = asked.every(({ isPassed }) => isPassed);
     const mayBeGuess = isForExam ? isQuestion(skill) : isGuessable(skill);
-    const isInDoubt = isKnown && asked.length === 1 && mayBeGuess && probeOf(skill.chapter, skills, probes);
+    const needsSecond = mayBeGuess || (skill.confirmedBy !== undefined && !isConcluded);
+    const isInDoubt = isKnown && asked.length === 1 && needsSecond && probeOf(skill.chapter, skills, probes);
     if (!isInDoubt && !isUndecided(skill.chapter, probes)) verdicts.set(skill.chapter, isKnown);
   }
   return verdicts;
@@ -67,11 +70,17 @@ export function nextProbe(
     const asked = probes.filter(({ skill, isUncounted }) => skill.track === track && !isUncounted);
     return asked.length - 1 - asked.findLastIndex(({ isPassed }) => isPassed) >= MISSES_TO_LEAVE;
   }
-  const next = openIdeas(skills, probes, earlier).find(
-    ({ track }) => ![track, ...(BUILDS_ON[track] ?? [])].some(hasEnded),
-  );
+  const next = openIdeas(skills, probes, earlier)
+    .filter((idea) => !lacksRoom(idea, probes))
+    .find(({ track }) => ![track, ...(BUILDS_ON[track] ?? [])].some(hasEnded));
   return next && probeOf(next.chapter, skills, probes);
 }
+
+/** Its chapter takes two reps, and the placement has only one left. */
+const lacksRoom = (idea: CourseSkill, probes: readonly Probe[]): boolean =>
+  idea.confirmedBy !== undefined &&
+  probes.length === PLACEMENT_REPS - 1 &&
+  !probes.some(({ skill }) => skill.id === idea.id);
 
 /** The main skills of the chapters that this placement may still ask about. */
 export function openIdeas(skills: readonly CourseSkill[], probes: readonly Probe[], earlier: Verdicts): CourseSkill[] {
@@ -95,5 +104,6 @@ export function probeOf(
   const unasked = taught
     .filter((skill) => !probes.some((probe) => probe.skill.id === skill.id))
     .sort((a, b) => Number(isGuessable(a)) - Number(isGuessable(b)) || covers(b) - covers(a));
-  return unasked.find(({ main }) => main) ?? unasked[0];
+  const second = taught.find(({ main }) => main)?.confirmedBy;
+  return unasked.find(({ main }) => main) ?? unasked.find(({ id }) => id === second) ?? unasked[0];
 }

@@ -47,8 +47,10 @@ export const resultsOf = ({ id }: Pick<Round, 'id'>, evidence: readonly Evidence
 
 function probesOf(round: Round, { skills, evidence }: Learner): Probe[] {
   const isForExam = round.exam !== undefined;
-  return resultsOf(round, evidence).flatMap((one) => {
-    const outcome = { isForExam, isPassed: one.result === 'pass', isUncounted: isUncounted(one) };
+  const results = resultsOf(round, evidence);
+  const isConcluded = wasConcluded(results, evidence);
+  return results.flatMap((one) => {
+    const outcome = { isForExam, isConcluded, isPassed: one.result === 'pass', isUncounted: isUncounted(one) };
     return skills.filter(({ id }) => id === one.skill).map((skill) => ({ skill, ...outcome }));
   });
 }

@@ -93,7 +93,10 @@ export const COMPONENT_LABELS: ReadonlyMap<string, string> = new Map([
   ...COMPONENT_NAMES.flatMap((name) => (SHORT_TITLES[name] ? [[SHORT_TITLES[name], name] as const] : [])),
   ['container runtime', 'container-runtime'],
   ['api server', 'kube-apiserver'],
+  ['api-server', 'kube-apiserver'],
   ['api', 'kube-apiserver'],
+  ['controller manager', 'kube-controller-manager'],
+  ['controller-manager', 'kube-controller-manager'],
   ['manager', 'kube-controller-manager'],
   ['load balancer', 'api-load-balancer'],
 ]);

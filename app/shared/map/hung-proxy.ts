@@ -2,7 +2,7 @@ import type { ClusterSnapshot } from '../../contracts/ipc/map.ts';
 import { kindOf, nodeOfAgent } from '../diagram/parts.ts';
 import { healthIn } from '../component-health.ts';
 
-/** The switch freezes kube-proxy's process. kubectl goes on saying Running, which "stopped" would contradict. */
+/** The switch freezes kube-proxy's process. kubectl goes on saying Running. */
 export function isHungProxy(id: string, { parts, nodes, pods }: ClusterSnapshot): boolean {
   if (kindOf(id) !== 'kube-proxy' || healthIn(parts, id) !== 'stopped') return false;
   const node = nodeOfAgent(id);

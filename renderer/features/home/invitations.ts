@@ -121,7 +121,7 @@ function roundInvitation(today: TodayState): Invitation | undefined {
     title: done > 0 ? `${count(left, 'rep')} to go` : `Recall ${count(left, 'skill')}`,
     text: 'One-minute exercises on what you have learned or missed, each on a fresh cluster with new values.',
     action: done > 0 ? 'Continue the round' : 'Start today’s round',
-    link: `Review ${count(left, 'skill')} · ${minutes} min`,
+    link: `Today: ${count(left, 'skill')} · ${minutes} min`,
   };
 }
 

@@ -5,7 +5,7 @@
   import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
   import Button from '../../ui/Button.svelte';
   import { machineName, typingTitle } from '../terminal/machine-name.ts';
-  import { PLACEHOLDER_TITLE, splitPlaceholders } from './placeholders.ts';
+  import { PLACEHOLDER_TITLE, splitPlaceholders } from '../../../app/shared/placeholders.ts';
   import { useTextHost } from '../../ui/text-host.ts';
   import { yamlPieces } from './yaml-pieces.ts';
 

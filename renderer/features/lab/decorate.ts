@@ -2,7 +2,7 @@
 import type { TermUse } from '../../../app/shared/term-finder.ts';
 import { LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
 import { machineName, typingTitle } from '../terminal/machine-name.ts';
-import { PLACEHOLDER_TITLE, splitPlaceholders } from './placeholders.ts';
+import { PLACEHOLDER_TITLE, splitPlaceholders } from '../../../app/shared/placeholders.ts';
 import { yamlPieces, type YamlPiece } from './yaml-pieces.ts';
 
 const COMMAND = /^(kubectl|helm|lab) \S/;

@@ -1,45 +1,10 @@
 import { insertBefore, replace, type Command } from '../command/command.ts';
 import { ANY_ERROR, assignment } from '../command/shells.ts';
-import { containerNames, listing, namesOf, objectsOf, POD_VERBS, targetObject } from '../command/targets.ts';
+import { placeholderOfAnyText } from './placeholder.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 
 export const SENTENCE =
   /^(how|what|what's|why|which|when|who|can|could|is|are|does|i|please|show|tell|give|the|my) \w/i;
-
-const BRACKETED = /(?<=[\s=/:])(?:<[a-z][\w -]*>|\[[a-z][\w-]*\](?=\s|$)|\{[a-z][\w-]*\}(?=\s|$))/i;
-const CAPITALS =
-  /(?<=[\s/]|--[\w-]+=)(?:[A-Z]+[_-])*(?:NAME|POD|NODE|NAMESPACE|DEPLOYMENT|SERVICE|CONTAINER|FILE|FILENAME|IMAGE|TYPE|KIND|RELEASE|CHART|REVISION|COUNT|NUMBER|PORT|TOKEN)(?=\s|$|\/)|(?<=[\s/])(?:your-)?(?:pod|node|deployment|service)[_-]?name(?=\s|$)/g;
-
-function placeholder(command: Command): Advice {
-  const { line, output, tool, verb, around } = command;
-  // Quoted text and a container's command may contain anything.
-  const typed = line
-    .slice(0, command.rest[0]?.start)
-    .replaceAll(/'[^']*'|"[^"]*"|<<[^]*/g, (text) => '_'.repeat(text.length));
-  const match = BRACKETED.exec(typed) ?? [...typed.matchAll(CAPITALS)].find(([word]) => output.includes(word));
-  if (!match || !(tool || around.node || command.name === 'lab')) return undefined;
-  const [text] = match;
-  const before = /([\w.-]+)[\s/=]+$/.exec(line.slice(0, match.index))?.[1] ?? '';
-  const isObject = tool === 'kubectl' && !/^(create|run)/.test(verb) && !/^-[^-]*[^ift]$|^--/.test(before);
-  const type = /^(-n|--namespace)$/.test(before)
-    ? 'ns'
-    : isObject && (command.kindOf(before) ? before : POD_VERBS.test(verb) && 'pod');
-  const kind = command.kindOf(type || undefined)?.kind;
-  // The shell takes the word after a closing > for a file, so the parsed flags may lack -n.
-  const namespace = / -n ([a-z][\w-]*)/.exec(line)?.[1] ?? around.kubeconfig.namespace;
-  const objects = kind
-    ? objectsOf(command, kind).filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace)
-    : [];
-  const names = /^(-c|--target)$/.test(before) ? containerNames(targetObject(command)) : namesOf(objects);
-  const name = names.length === 1 ? names[0] : names.find((one) => one === text.slice(1, -1));
-  const what = `${kind ? `the name of your ${kind}` : 'your own value'}${names[0] ? `, such as ${names[0]}` : ''}`;
-  return {
-    explanation: `${text} is a placeholder. Replace it with ${what}${/^\W/.test(text) ? ', without the brackets' : ''}.`,
-    fix: name
-      ? command.edited({ start: match.index, end: match.index + text.length, text: name })
-      : kind && listing(command, kind),
-  };
-}
 
 /** An input method for Japanese or Chinese types these in the place of ASCII. After its own letters they are meant. */
 const FULL_WIDTH = /(?<![\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}])[\u3000\u30fc\uff01-\uff5e]+/u;
@@ -127,7 +92,7 @@ export const SHELL: Rules = group(
         /^(powershell|cmd)$/.test(shell) &&
         `In this shell, ${shell === 'cmd' ? '^' : 'a backtick (`)'} continues a line, not a backslash.`,
     },
-    placeholder: { say: placeholder },
+    placeholder: { say: placeholderOfAnyText },
     'unclosed-quote': {
       when: /looking for matching `(["'])'|unmatched (["'])|missing the terminator: (["'])/,
       say: ({ line }, quote) =>

@@ -1,10 +1,6 @@
-import { closestOrLonger } from '../../../base/text/similar.ts';
-import { COMPONENT_GROUPS } from '../../../cluster/component-groups.ts';
-import { COMPONENT_LABELS, kindOf } from '../../../shared/diagram/parts.ts';
+import { COMPONENT_GROUPS, meansEverything, nearestComponent } from '../../../cluster/component-groups.ts';
 import { replace, type Command } from '../command/command.ts';
 import type { Advice } from './rule.ts';
-
-const EVERYTHING = /^(-{0,2}all|-a|everything|cluster|\*)$/i;
 
 /** For a name that `lab component` did not know. */
 export function unknownComponent(command: Command): Advice {
@@ -13,7 +9,10 @@ export function unknownComponent(command: Command): Advice {
   const word = names.find(({ text }) => text === typed);
   if (!typed || !verb || !word) return undefined;
   const what = `There is no component ${typed}.`;
-  if (EVERYTHING.test(typed))
+  // Starting everything would end a lesson that starts the components one by one.
+  if (meansEverything(typed) && verb.text === 'start')
+    return { explanation: `${what} Name the one that you want to start.`, fix: 'lab component list' };
+  if (meansEverything(typed))
     return {
       explanation: `${what} Name the groups: control-plane stands for its five components, and each of the other three for that of every worker.`,
       fix: command.edited(replace(word, COMPONENT_GROUPS.join(' '))),
@@ -25,10 +24,7 @@ export function unknownComponent(command: Command): Advice {
       explanation: `${typed} is a node. Name its components, or switch its power with lab node ${verb.text}.`,
       fix: command.edited(replace(word, onNode.join(' '))),
     };
-  const known = [...new Set([...COMPONENT_GROUPS, ...ids.map(kindOf), ...ids])];
-  const labels = [...COMPONENT_LABELS].filter(([, name]) => known.includes(name)).map(([label]) => label);
-  const meant = known.find((name) => name === `kube-${typed}`) ?? closestOrLonger(typed, [...known, ...labels]);
-  if (!meant || meant === typed) return { explanation: what, fix: 'lab component list' };
-  const name = COMPONENT_LABELS.get(meant) ?? meant;
+  const name = nearestComponent(typed, ids);
+  if (!name || name === typed) return { explanation: what, fix: 'lab component list' };
   return { explanation: `${what} Did you mean ${name}?`, fix: command.edited(replace(word, name)) };
 }

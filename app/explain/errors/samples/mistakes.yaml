@@ -3228,9 +3228,34 @@ commands:
   - command: lab component stop worker-1
     exitCode: 1
     output: "lab: There is no component named worker-1."
-  - command: lab component start controller-manager
+  - command: lab component start controler-manager
     exitCode: 1
-    output: "lab: There is no component named controller-manager."
+    output: "lab: There is no component named controler-manager."
+  - command: lab component start all
+    exitCode: 1
+    output: "lab: There is no component named all."
+  - command: lab http ADDRESS worker-1
+    exitCode: 1
+    output: "lab: Name or service not known"
+  - command: kubectl exec web -- traceroute -n ADDRESS
+    exitCode: 1
+    output: |-
+      traceroute: bad address 'ADDRESS'
+      command terminated with exit code 1
+  - command: ls -l /proc/PID/ns /proc/1/ns | grep -E ' (mnt|pid|net|user) '
+    node: worker-1
+    exitCode: 0
+    output: |-
+      ls: cannot access '/proc/PID/ns': No such file or directory
+      lrwxrwxrwx 1 root root 0 Jan  5 10:00 net -> net:[4026531840]
+  - command: crictl logs --tail=3 ID
+    node: control-plane
+    exitCode: 1
+    output: 'FATA[0000] rpc error: code = NotFound desc = an error occurred when try to find container "ID": not found'
+  - command: systemctl restart UNIT
+    node: worker-1
+    exitCode: 5
+    output: "Failed to restart UNIT.service: Unit UNIT.service not found."
   - command: lab component stop dns
     exitCode: 1
     output: "lab: There is no component named dns."

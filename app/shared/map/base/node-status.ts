@@ -4,7 +4,6 @@ import { objectKey } from '../../diagram/object-key.ts';
 import { downWord, partInfo, shortTitle, stoppedInControlPlane } from '../../diagram/parts.ts';
 import { isCut, OUTSIDE, peersCutFrom } from '../../network-cuts.ts';
 import { showsDetail } from '../details.ts';
-import { isHungProxy } from '../hung-proxy.ts';
 import type { Sheet } from '../sheet.ts';
 import type { Caption } from '../typesetter.ts';
 import { readingOf, titleOfReading } from '../../diagram/architecture.ts';
@@ -73,7 +72,6 @@ function stoppedOn({ name, ready }: DrawnNode, { input, items, layout, contents 
   if (agent && health === 'refused')
     return [`${partInfo(agent.id).title} is locked out`, `${shortTitle(agent.id)} locked out`];
   if (health === 'silent') return ['container runtime runs, but does not answer', 'runtime does not answer'];
-  if (agent && isHungProxy(agent.id, input.cluster)) return ['kube-proxy hangs', 'proxy hangs'];
   if (agent)
     return [`${partInfo(agent.id).title} is ${downWord(health)}`, `${shortTitle(agent.id)} ${downWord(health)}`];
   // A component that is drawn says so itself.

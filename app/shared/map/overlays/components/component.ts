@@ -117,7 +117,7 @@ export function stateOf(id: string, { input, layout, contents }: Sheet): Compone
   if (switched && awaitsEtcd(switched, cluster.parts))
     return { presence: 'off', spoken: 'waits for etcd', captions: ['waits for etcd', 'waits'] };
   if (isHungProxy(id, cluster))
-    return { presence: 'stopped', spoken: 'hangs, although its Pod is Running', captions: ['hangs'] };
+    return { presence: 'stopped', spoken: 'stopped, although its Pod is Running', captions: ['stopped'] };
   const reading = readingOf(id, cluster.architecture);
   const state = reading
     ? stateAsRead(id, reading, cluster.architecture, layout.isReplicated)
