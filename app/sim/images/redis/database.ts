@@ -11,6 +11,7 @@ export type Kind = 'string' | 'list' | 'hash' | 'set' | 'zset';
 
 interface Entry {
   value: Value;
+  readonly bytes: number;
   /** Milliseconds since 1970. */
   expiresAt?: number;
 }
@@ -24,8 +25,22 @@ export function kindOf(value: Value): Kind {
   return value instanceof SortedSet ? 'zset' : value instanceof Map ? 'hash' : 'set';
 }
 
+/** A collection is judged by this many of its items, as MEMORY USAGE does, so that a write costs the same in a large one. */
+const SAMPLES = 5;
+
+const lengthOf = (value: Value): number =>
+  typeof value === 'string' ? 1 : Array.isArray(value) ? value.length : value.size;
+
+function bytesOf(value: Value): number {
+  const samples: unknown[] = [];
+  for (const item of typeof value === 'string' ? [value] : value) if (samples.push(item) === SAMPLES) break;
+  return Math.round((JSON.stringify(samples).length * lengthOf(value)) / samples.length);
+}
+
 /** Keys with values of five kinds; what has expired is gone when somebody looks. */
 export class Database {
+  /** What `maxmemory` is compared with. An expired key counts until somebody looks. */
+  bytes = 0;
   readonly #entries = new Map<string, Entry>();
   readonly #now: () => number;
 
@@ -71,23 +86,37 @@ export class Database {
 
   /** An empty collection is no key at all. */
   put(key: string, value: Value, expiresAt = this.#live(key)?.expiresAt): void {
-    const size = typeof value === 'string' ? 1 : Array.isArray(value) ? value.length : value.size;
-    if (size === 0) this.#entries.delete(key);
-    else this.#entries.set(key, { value, ...(expiresAt === undefined ? {} : { expiresAt }) });
+    if (lengthOf(value) === 0) return this.#delete(key);
+    const bytes = 64 + key.length + bytesOf(value);
+    this.bytes += bytes - (this.#entries.get(key)?.bytes ?? 0);
+    this.#entries.set(key, { value, bytes, ...(expiresAt === undefined ? {} : { expiresAt }) });
   }
 
   /** A new value without a time to live. */
   replace(key: string, value: Value): void {
-    this.#entries.delete(key);
+    this.#delete(key);
     this.put(key, value);
   }
 
   remove(key: string): boolean {
-    return this.#live(key) !== undefined && this.#entries.delete(key);
+    const isThere = this.has(key);
+    this.#delete(key);
+    return isThere;
   }
 
   clear(): void {
     this.#entries.clear();
+    this.bytes = 0;
+  }
+
+  /** Removes the oldest key, or the oldest that expires. @returns whether there was one */
+  evict(isAnyKey: boolean): boolean {
+    for (const [key, { expiresAt }] of this.#entries) {
+      if (!isAnyKey && expiresAt === undefined) continue;
+      this.#delete(key);
+      return true;
+    }
+    return false;
   }
 
   expiryOf(key: string): number | undefined {
@@ -105,8 +134,13 @@ export class Database {
   #live(key: string): Entry | undefined {
     const entry = this.#entries.get(key);
     if (entry?.expiresAt === undefined || entry.expiresAt > this.#now()) return entry;
-    this.#entries.delete(key);
+    this.#delete(key);
     return undefined;
+  }
+
+  #delete(key: string): void {
+    this.bytes -= this.#entries.get(key)?.bytes ?? 0;
+    this.#entries.delete(key);
   }
 
   #as<T extends Value>(key: string, kind: Kind): T | undefined {

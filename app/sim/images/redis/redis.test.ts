@@ -90,3 +90,16 @@ it('keeps quoted words of an inline command together, and closes at an unbalance
   box.dispose();
   expect(out).toBe('+OK\r\n$4\r\nb A"\r\n-ERR Protocol error: unbalanced quotes in request\r\n');
 });
+
+it('counts what each write adds and frees against maxmemory', async () => {
+  const write = (command: string) => `redis-cli ${command} $(printf %020000d 0)`;
+  const script = `redis-cli config set maxmemory 1000000
+    ${write('hset h a')}; ${write('rpush l')}; ${write('sadd s')}; ${write('set k')}
+    redis-cli hdel h a; ${write('set k')}
+    redis-cli config set maxmemory-policy allkeys-lru; ${write('set m')}; redis-cli keys '*'`;
+  expect(await ask(script)).toMatch(/^OK\n1\n1\n1\nOOM command not allowed.*\n+1\nOK\nOK\nOK\ns\nk\nm\n$/);
+});
+
+it('changes no member of a sorted set when one score is wrong', async () => {
+  expect(await ask('redis-cli zadd z 1 a; redis-cli zadd z 2 a x b >/dev/null; redis-cli zscore z a')).toBe('1\n1\n');
+});

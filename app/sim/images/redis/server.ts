@@ -105,31 +105,18 @@ export class RedisServer {
   }
 
   usedBytes(): number {
-    return (
-      OWN_BYTES +
-      this.databases.reduce(
-        (sum, database) =>
-          sum +
-          database
-            .keys()
-            .reduce((bytes, key) => bytes + 64 + key.length + JSON.stringify(database.value(key)).length, 0),
-        0,
-      )
-    );
+    return this.databases.reduce((sum, { bytes }) => sum + bytes, OWN_BYTES);
   }
 
   #makeRoom(database: Database): void {
     const most = Number(this.configuration.get('maxmemory'));
     if (most === 0) return;
-    billSteps(database.keys().length * 50);
     const policy = this.configuration.get('maxmemory-policy');
     while (this.usedBytes() > most) {
-      const victim =
-        policy === 'noeviction'
-          ? undefined
-          : database.keys().find((key) => policy.startsWith('allkeys') || database.expiryOf(key) !== undefined);
-      if (victim === undefined) throw new RedisError("OOM command not allowed when used memory > 'maxmemory'.");
-      database.remove(victim);
+      if (policy !== 'noeviction' && database.evict(policy.startsWith('allkeys'))) continue;
+      // Listing the keys drops those that have expired.
+      for (const each of this.databases) billSteps(each.keys().length * 50);
+      if (this.usedBytes() > most) throw new RedisError("OOM command not allowed when used memory > 'maxmemory'.");
     }
   }
 

@@ -4,7 +4,7 @@ import { integer, reads, writes, type Commands } from './command.ts';
 
 function put(name: string, database: Database, [key = '', ...args]: readonly string[]): number {
   if (args.length % 2 === 1) throw new RedisError(`ERR wrong number of arguments for '${name}' command`);
-  const hash = new Map(database.hash(key));
+  const hash = database.hash(key) ?? new Map<string, string>();
   const before = hash.size;
   for (let index = 0; index < args.length; index += 2) hash.set(args[index]!, args[index + 1]!);
   database.put(key, hash);
@@ -23,7 +23,7 @@ export const hashes: Commands = {
   hlen: reads(2, (database, [key]) => database.hash(key!)?.size ?? 0),
   hexists: reads(3, (database, [key, field]) => Number(database.hash(key!)?.has(field!) ?? false)),
   hdel: writes(-3, (database, [key, ...fields]) => {
-    const hash = new Map(database.hash(key!));
+    const hash = database.hash(key!) ?? new Map<string, string>();
     const gone = fields.filter((field) => hash.delete(field)).length;
     database.put(key!, hash);
     return gone;

@@ -9,7 +9,8 @@ const push =
   (database: Database, [key = '', ...items]: readonly string[]): Reply => {
     const list = database.list(key);
     if (onlyExisting && !list) return 0;
-    const next = end === 'left' ? [...items.reverse(), ...(list ?? [])] : [...(list ?? []), ...items];
+    const next = list ?? [];
+    for (const item of items) next[end === 'left' ? 'unshift' : 'push'](item);
     database.put(key, next);
     return next.length;
   };
@@ -21,8 +22,8 @@ export const pop =
     const list = database.list(key);
     if (!list) return null;
     const number = count === undefined ? 1 : integer(count);
-    const taken = end === 'left' ? list.slice(0, number) : list.slice(-number).reverse();
-    database.put(key, end === 'left' ? list.slice(number) : list.slice(0, list.length - number));
+    const taken = end === 'left' ? list.splice(0, number) : list.splice(Math.max(0, list.length - number)).reverse();
+    database.put(key, list);
     return count === undefined ? taken[0]! : taken;
   };
 

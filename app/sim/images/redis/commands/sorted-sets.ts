@@ -22,20 +22,22 @@ const within =
 export const sortedSets: Commands = {
   zadd: writes(-4, (database, [key, ...args]) => {
     if (args.length % 2 === 1) throw new RedisError('ERR syntax error');
-    const scores = new SortedSet(scoresOf(database, key!));
+    const scores = scoresOf(database, key!);
     const before = scores.size;
-    for (let index = 0; index < args.length; index += 2) scores.set(args[index + 1]!, float(args[index]!));
+    // All scores are read first, so that a wrong one changes nothing.
+    const given = args.filter((_, index) => index % 2 === 0).map((text) => float(text));
+    for (const [index, score] of given.entries()) scores.set(args[2 * index + 1]!, score);
     database.put(key!, scores);
     return scores.size - before;
   }),
   zincrby: writes(4, (database, [key, by, member]) => {
-    const scores = new SortedSet(scoresOf(database, key!));
+    const scores = scoresOf(database, key!);
     const next = (scores.get(member!) ?? 0) + float(by!);
     database.put(key!, scores.set(member!, next));
     return String(next);
   }),
   zrem: writes(-3, (database, [key, ...members]) => {
-    const scores = new SortedSet(scoresOf(database, key!));
+    const scores = scoresOf(database, key!);
     const gone = members.filter((member) => scores.delete(member)).length;
     database.put(key!, scores);
     return gone;
