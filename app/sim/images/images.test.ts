@@ -83,7 +83,7 @@ describe('images', () => {
     [
       'mysql:9',
       'mysql -uroot -px -e \'create database shop; use shop; create table t (id int primary key auto_increment, name varchar(20) not null); insert into t (name) values ("a"),("b"),("b"); select name, count(*) as n from t group by name order by n desc limit 1; update t set name="c" where id in (1,2); describe t; select * from shop.t where name like "c%"; insert into t values (1, "x")\' 2>&1 | tail -n +2; mysqldump -px shop 2>/dev/null | grep INSERT',
-      "name\tn\nb\t2\nField\tType\tNull\tKey\tDefault\tExtra\nid\tint\tNO\tPRI\tNULL\tauto_increment\nname\tvarchar(20)\tNO\t\tNULL\t\nid\tname\n1\tc\n2\tc\nERROR 1062 (23000) at line 1: Duplicate entry '1' for key 'PRIMARY'\nINSERT INTO `t` VALUES (1,'c'),(2,'c'),(3,'b');\n",
+      "name\tn\nb\t2\nField\tType\tNull\tKey\tDefault\tExtra\nid\tint\tNO\tPRI\tNULL\tauto_increment\nname\tvarchar(20)\tNO\t\tNULL\t\nid\tname\n1\tc\n2\tc\nERROR 1062 (23000) at line 1: Duplicate entry '1' for key 't.PRIMARY'\nINSERT INTO `t` VALUES (1,'c'),(2,'c'),(3,'b');\n",
       { env: { MYSQL_ROOT_PASSWORD: 'x' } },
     ],
     [

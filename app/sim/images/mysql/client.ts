@@ -2,7 +2,7 @@ import { DialError, type SocketInfo } from '../../network/network.ts';
 import type { Connection } from '../../machinery/streams.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { readAll, readLine } from '../../userland/tools/input.ts';
-import type { Rows } from '../sql/engine.ts';
+import type { Rows } from '../sql/session.ts';
 import { statementsOf } from '../sql/statements.ts';
 import type { Greeting, Reply } from './session.ts';
 import { notSimulatedOption } from '../../userland/tools/real-flags.ts';
@@ -166,6 +166,7 @@ async function batch(process: Process, connection: MysqlConnection, options: Opt
   for (const sql of [...whole, rest.trim()].filter((text) => text !== '')) {
     try {
       const reply = await connection.run(sql);
+      showWarnings(process, reply);
       if (reply.kind === 'rows') show(process, reply.rows, options.asTable || process.tty, options.hasNames);
     } catch (error) {
       if (!(error instanceof MysqlError)) throw error;
@@ -220,6 +221,7 @@ async function tell(process: Process, connection: MysqlConnection, sql: string):
   const startedAt = process.world.clock.now();
   try {
     const reply = await connection.run(sql);
+    showWarnings(process, reply);
     const seconds = `(${((process.world.clock.now() - startedAt) / 1000).toFixed(2)} sec)`;
     if (reply.kind === 'use') process.print('Database changed\n');
     else if (reply.kind === 'done')
@@ -235,6 +237,10 @@ async function tell(process: Process, connection: MysqlConnection, sql: string):
     process.error(`${error.message}\n`);
     return undefined;
   }
+}
+
+function showWarnings(process: Process, reply: Reply): void {
+  if (reply.kind === 'done') for (const warning of reply.warnings ?? []) process.error(`Orrery: ${warning}\n`);
 }
 
 /** A box on a terminal, tabs elsewhere. */

@@ -5,6 +5,7 @@ import { ENTRYPOINT, entrypointText, findsServer } from '../entrypoint-text.ts';
 import { image, PATH, tags, type Image } from '../image.ts';
 import { releases } from '../releases.ts';
 import { InitScripts } from '../sql/init-script.ts';
+import { Transaction } from '../sql/transaction.ts';
 import { serveUntilTold } from '../until-told.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from '../userlands.ts';
 import { tryLock } from '../sql/data-lock.ts';
@@ -16,8 +17,8 @@ import { halfUserWarning, initializeRefusal, reportIgnoredVariables, variablesRe
 import { createSystemDatabase, prepareDirectories, SOCKETS, writeRefusal } from './rights.ts';
 import { SERVER_ID, unlessExcused, userSwitchRefusal } from '../server-rights.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
-import { alterUser, DATA, isMariaDb, usersOf, variableOf } from './users.ts';
-import { knownTo, serveClient, storeOf, versionOf, wordsOf } from './session.ts';
+import { DATA, isMariaDb, usersOf, variableOf } from './users.ts';
+import { serveClient, sessionOf, storeOf, versionOf, wordsOf } from './session.ts';
 import { readFileVariables } from '../file-variables.ts';
 import { onlyOptions } from '../../userland/tools/options.ts';
 
@@ -66,13 +67,7 @@ const entrypoint =
       if (refusal) return fail(`${stamp(process)} [ERROR] ${refusal}`);
       await process.sleep(4_000);
       const database = given('DATABASE');
-      store.write({
-        information_schema: {},
-        mysql: {},
-        performance_schema: {},
-        sys: {},
-        ...(database ? { [database]: {} } : {}),
-      });
+      store.initialize(['information_schema', 'mysql', 'performance_schema', 'sys', ...(database ? [database] : [])]);
       createSystemDatabase(process);
       if (given('RANDOM_ROOT_PASSWORD')) {
         process.env['MYSQL_ROOT_PASSWORD'] = process.world.ids.hex(32);
@@ -101,14 +96,9 @@ const entrypoint =
 /** What is mounted there runs once, when the data directory is new. models docker_process_init_files */
 async function runScripts(process: Process, note: (text: string) => void, first: string | undefined): Promise<number> {
   const { files } = process.world;
-  const known = (name: string): ReturnType<typeof knownTo> => knownTo(process, name, first, 'root@localhost');
-  const alterAccount = (sql: string): boolean => alterUser(process, sql, 'root@localhost');
-  const scripts = new InitScripts(process, storeOf(process), {
-    database: first ?? '',
-    dialect: 'mysql',
-    known,
-    alterAccount,
-  });
+  const root = { database: first, user: 'root@localhost', account: 'root@localhost' };
+  const warn = (text: string): void => process.error(`Orrery: ${text}\n`);
+  const scripts = new InitScripts(process, () => sessionOf(process, root, new Transaction(storeOf(process)), warn));
   for (const path of files
     .list(SCRIPTS)
     .sort()
@@ -133,7 +123,7 @@ async function runScripts(process: Process, note: (text: string) => void, first:
     }
     const failure = scripts.run(files.readText(path));
     if (!failure) continue;
-    const { code, state, message } = wordsOf(failure.error, first);
+    const { code, state, message } = wordsOf(process, failure.error, first);
     process.error(`ERROR ${code} (${state}) at line ${failure.line}: ${message}\n`);
     return 1;
   }

@@ -2,13 +2,18 @@ import type { Connection } from '../../machinery/streams.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { readLine } from '../../userland/tools/input.ts';
 import { dateParts } from '../../userland/dates.ts';
-import { runSql, type Rows } from '../sql/engine.ts';
+import { runSql } from '../sql/engine.ts';
 import { SqlError } from '../sql/error.ts';
+import { Refusal } from '../sql/refusals.ts';
+import type { Dialect } from '../sql/schema.ts';
+import { mysqlTableText } from '../sql/schema-text.ts';
+import type { Rows, Session } from '../sql/session.ts';
 import { SqlStore } from '../sql/store.ts';
+import type { Table } from '../sql/table.ts';
 import { boundaryOf, Transaction } from '../sql/transaction.ts';
-import { isUnmodelled, reportUnmodelled } from '../sql/unmodelled.ts';
+import { isUnmodelled, reportLimit, reportUnmodelled, warningsTo } from '../sql/unmodelled.ts';
 import { settingsOf } from './settings.ts';
-import { accountFor, alterUser, DATA, mayUse, usersOf } from './users.ts';
+import { accountFor, alterUser, DATA, isMariaDb, mayUse, usersOf } from './users.ts';
 
 /** Who connects, and to which database. The first line on the wire. */
 export interface Greeting {
@@ -21,7 +26,7 @@ export interface Greeting {
 /** What the server answers a greeting or a statement: lines of JSON take the place of MySQL's packets. */
 export type Reply =
   | { readonly kind: 'error'; readonly code: number; readonly state: string; readonly message: string }
-  | { readonly kind: 'done'; readonly count: number }
+  | { readonly kind: 'done'; readonly count: number; readonly warnings?: readonly string[] }
   | { readonly kind: 'use'; readonly database: string }
   | { readonly kind: 'rows'; readonly rows: Rows };
 
@@ -31,7 +36,9 @@ const encoder = new TextEncoder();
 
 const failure = (code: number, state: string, message: string): Failure => ({ kind: 'error', code, state, message });
 
-export const storeOf = (process: Process): SqlStore => new SqlStore(process.world.files, `${DATA}/data.json`);
+const dialectOf = (process: Process): Dialect => (isMariaDb(process) ? 'mariadb' : 'mysql');
+
+export const storeOf = (process: Process): SqlStore => SqlStore.of(process, `${DATA}/data.json`, dialectOf(process));
 
 /** Undefined: may come in. */
 function refused(process: Process, account: string, { user, password }: Greeting, from: string): Reply | undefined {
@@ -84,7 +91,7 @@ async function serveStatements(process: Process, connection: Connection): Promis
   const no =
     refused(process, account, greeting, from) ??
     missingGrant(process, account, database) ??
-    (database !== undefined && !storeOf(process).read()[database]
+    (database !== undefined && !storeOf(process).read().tablesOf(database)
       ? failure(1049, '42000', `Unknown database '${database}'`)
       : undefined);
   answer(no ?? { kind: 'done', count: 0 });
@@ -96,13 +103,13 @@ async function serveStatements(process: Process, connection: Connection): Promis
     line = await readLine(connection.input)
   ) {
     await process.compute(0.1);
-    const reply = execute(
-      process,
-      JSON.parse(line) as string,
-      database,
-      { user: `${greeting.user}@${from}`, account },
-      transaction,
-    );
+    const sql = JSON.parse(line) as string;
+    let reply: Reply;
+    try {
+      reply = execute(process, sql, database, { user: `${greeting.user}@${from}`, account }, transaction);
+    } catch (error) {
+      reply = failureOf(process, sql, database, error);
+    }
     if (reply.kind === 'use') ({ database } = reply);
     answer(reply);
   }
@@ -116,6 +123,9 @@ const one = (column: string, values: readonly (string | null)[]): Reply => ({
 
 /** What changes tables themselves ends a transaction first, as in MySQL. */
 const ENDS_TRANSACTION = /^(create|drop|alter|truncate)\b/i;
+
+const DESCRIBED =
+  /^(?:describe|desc|explain|show\s+columns\s+from|(show\s+create\s+table))\s+(?:[`"]?(\w+)[`"]?\.)?[`"]?([\w-]+)/i;
 
 function execute(
   process: Process,
@@ -134,27 +144,30 @@ function execute(
   const databases = store.read();
   const use = /^use\s+[`"]?([\w-]+)/i.exec(sql);
   if (use)
-    return databases[use[1]!]
+    return databases.tablesOf(use[1]!)
       ? { kind: 'use', database: use[1]! }
       : failure(1049, '42000', `Unknown database '${use[1]}'`);
   if (/^show\s+(databases|schemas)/i.test(sql)) {
-    const visible = Object.keys(databases).filter((name) => mayUse(usersOf(process), account, name));
-    return one('Database', visible.sort());
+    const visible = databases.names().filter((name) => mayUse(usersOf(process), account, name));
+    return one('Database', visible);
   }
   const tables = /^show\s+tables(?:\s+(?:from|in)\s+[`"]?([\w-]+))?/i.exec(sql);
   if (tables) {
     const name = tables[1] ?? database;
     return name === undefined
       ? failure(1046, '3D000', 'No database selected')
-      : one(`Tables_in_${name}`, Object.keys(databases[name] ?? {}).sort());
+      : one(`Tables_in_${name}`, [...(databases.tablesOf(name)?.keys() ?? [])].sort());
   }
-  const described = /^(?:describe|desc|explain|show\s+columns\s+from)\s+(?:[`"]?(\w+)[`"]?\.)?[`"]?(\w+)/i.exec(sql);
-  if (described)
-    return describeTable(
-      databases[described[1] ?? database ?? '']?.[described[2]!.toLowerCase()],
-      described[1] ?? database ?? '',
-      described[2]!,
-    );
+  const described = DESCRIBED.exec(sql);
+  if (described) {
+    const [, asText, place = database, name = ''] = described;
+    const table = [name, name.toLowerCase()]
+      .map((one) => databases.table({ database: place ?? '', table: one }))
+      .find(Boolean);
+    if (!table) return wordsOf(process, new SqlError('no-table', name), place);
+    const created = { columns: ['Table', 'Create Table'], rows: [[name, mysqlTableText(table, table.place)]] };
+    return { kind: 'rows', rows: asText ? created : describeTable(table) };
+  }
   if (/^show\s+variables/i.test(sql))
     return {
       kind: 'rows',
@@ -166,28 +179,44 @@ function execute(
         ].filter(([name]) => sql.includes(name!) || !/like/i.test(sql)),
       },
     };
-  try {
-    const result = runSql(sql, {
-      databases,
-      database: database ?? '',
-      dialect: 'mysql',
-      known: (name) => (name === 'current_user()' ? account : knownTo(process, name, database, user)),
-      alterAccount: (statement) => alterUser(process, statement, account),
-    });
-    if (result.kind === 'rows') return result;
-    store.write(databases);
-    return { kind: 'done', count: result.count };
-  } catch (error) {
-    if (!(error instanceof SqlError)) throw error;
-    return isUnmodelled(sql, error) ? failure(1235, '42000', reportUnmodelled(process, sql)) : wordsOf(error, database);
-  }
+  const warnings: string[] = [];
+  const result = runSql(
+    sql,
+    sessionOf(process, { database, user, account }, store, (text) => warnings.push(text)),
+  );
+  return result.kind === 'rows' ? result : { kind: 'done', count: result.count, warnings };
+}
+
+export function sessionOf(
+  process: Process,
+  { database, user, account }: { database: string | undefined; user: string; account: string },
+  transaction: Transaction,
+  warn: Session['warn'],
+): Session {
+  return {
+    transaction,
+    database: database ?? '',
+    dialect: dialectOf(process),
+    release: parseFloat(versionOf(process)),
+    known: (name) => (name === 'current_user()' ? account : knownTo(process, name, database, user)),
+    alterAccount: (statement) => alterUser(process, statement, account),
+    ...warningsTo(process, warn),
+  };
+}
+
+function failureOf(process: Process, sql: string, database: string | undefined, error: unknown): Failure {
+  if (!(error instanceof SqlError || error instanceof Refusal))
+    return failure(1235, '42000', reportLimit(process, error));
+  return isUnmodelled(sql, error)
+    ? failure(1235, '42000', reportUnmodelled(process, sql))
+    : wordsOf(process, error, database);
 }
 
 export function versionOf({ world }: Process): string {
   return (world.image.env['MYSQL_VERSION'] ?? world.image.env['MARIADB_VERSION'] ?? '').split('-')[0]!;
 }
 
-export function knownTo(
+function knownTo(
   process: Process,
   name: string,
   database: string | undefined,
@@ -208,7 +237,6 @@ export function knownTo(
     case 'database()':
       return database ?? null;
     case 'user()':
-    case 'current_user()':
       return user;
     case '@@hostname':
       return hostname;
@@ -219,28 +247,29 @@ export function knownTo(
   }
 }
 
-function describeTable(
-  table: ReturnType<SqlStore['read']>[string][string] | undefined,
-  database: string,
-  name: string,
-): Reply {
-  if (!table)
-    return database === ''
-      ? failure(1046, '3D000', 'No database selected')
-      : failure(1146, '42S02', `Table '${database}.${name}' doesn't exist`);
-  const rows = table.columns.map(({ name: column, type, isKey, isRequired, byDefault, counts }) => [
-    column,
+function describeTable({ columns, constraints }: Table): Rows {
+  const keyOf = (column: string): string => {
+    const starting = constraints.filter((one) => one.kind !== 'check' && one.columns[0] === column);
+    if (constraints.some((one) => one.kind === 'primary' && one.columns.includes(column))) return 'PRI';
+    if (starting.some((one) => one.kind === 'unique' && one.columns.length === 1)) return 'UNI';
+    return starting.length > 0 ? 'MUL' : '';
+  };
+  const rows = columns.map(({ name, type, isRequired, byDefault, counts }) => [
+    name,
     type === 'integer' ? 'int' : type,
     isRequired ? 'NO' : 'YES',
-    isKey ? 'PRI' : '',
+    keyOf(name),
     byDefault?.replace(/^'(.*)'$/, '$1') ?? null,
     counts ? 'auto_increment' : '',
   ]);
-  return { kind: 'rows', rows: { columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'], rows } };
+  return { columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'], rows };
 }
 
-export function wordsOf({ kind, subject }: SqlError, database: string | undefined): Failure {
-  if (database === undefined && kind === 'no-table') return failure(1046, '3D000', 'No database selected');
+export function wordsOf(process: Process, error: SqlError | Refusal, database: string | undefined): Failure {
+  if (error instanceof Refusal) return failure(...((isMariaDb(process) && error.words.mariadb) || error.words.mysql));
+  const { kind, subject } = error;
+  const needsDatabase = kind === 'no-table' || (kind === 'no-database' && subject === '');
+  if (database === undefined && needsDatabase) return failure(1046, '3D000', 'No database selected');
   switch (kind) {
     case 'no-table':
       return failure(1146, '42S02', `Table '${database}.${subject}' doesn't exist`);
@@ -252,10 +281,6 @@ export function wordsOf({ kind, subject }: SqlError, database: string | undefine
       return failure(1049, '42000', `Unknown database '${subject}'`);
     case 'database-exists':
       return failure(1007, 'HY000', `Can't create database '${subject}'; database exists`);
-    case 'duplicate':
-      return failure(1062, '23000', `Duplicate entry '${subject}' for key 'PRIMARY'`);
-    case 'null':
-      return failure(1364, 'HY000', `Field '${subject}' doesn't have a default value`);
     case 'no-account':
       return failure(1396, 'HY000', `Operation ALTER USER failed for '${subject.replace('@', "'@'")}'`);
     case 'account-exists':

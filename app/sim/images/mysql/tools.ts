@@ -49,14 +49,12 @@ export async function mysqldump(process: Process): Promise<number> {
     process.print(
       `-- MySQL dump 10.13\n--\n-- Host: ${options.host ?? 'localhost'}    Database: ${database}\n-- ------------------------------------------------------\n`,
     );
+    process.print('\n/*!40014 SET @OLD_FOREIGN_KEY_CHECKS=@@FOREIGN_KEY_CHECKS, FOREIGN_KEY_CHECKS=0 */;\n');
     for (const [name] of await rowsOf('show tables')) {
       if (only.length > 0 && !only.includes(name!)) continue;
-      const columns = (await rowsOf(`describe \`${name}\``)).map(
-        ([field, type, isNullable, key, byDefault, extra]) =>
-          `  \`${field}\` ${type}${isNullable === 'NO' ? ' NOT NULL' : ''}${byDefault === null ? '' : ` DEFAULT ${quoted(byDefault!)}`}${extra === 'auto_increment' ? ' AUTO_INCREMENT' : ''}${key === 'PRI' ? ' PRIMARY KEY' : ''}`,
-      );
+      const [[, create] = []] = await rowsOf(`show create table \`${name}\``);
       process.print(
-        `\n--\n-- Table structure for table \`${name}\`\n--\n\nDROP TABLE IF EXISTS \`${name}\`;\nCREATE TABLE \`${name}\` (\n${columns.join(',\n')}\n) ENGINE=InnoDB;\n`,
+        `\n--\n-- Table structure for table \`${name}\`\n--\n\nDROP TABLE IF EXISTS \`${name}\`;\n${create};\n`,
       );
       const rows = await rowsOf(`select * from \`${name}\``);
       if (rows.length > 0)
@@ -64,6 +62,7 @@ export async function mysqldump(process: Process): Promise<number> {
           `\n--\n-- Dumping data for table \`${name}\`\n--\n\nINSERT INTO \`${name}\` VALUES ${rows.map((row) => `(${row.map(quoted).join(',')})`).join(',')};\n`,
         );
     }
+    process.print('\n/*!40014 SET FOREIGN_KEY_CHECKS=@OLD_FOREIGN_KEY_CHECKS */;\n');
     const { year, month, day, time } = dateParts(process.world.clock.now());
     process.print(`\n-- Dump completed on ${year}-${month}-${day} ${time}\n`);
     connection.close();

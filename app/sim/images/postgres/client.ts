@@ -2,9 +2,10 @@ import type { Connection } from '../../machinery/streams.ts';
 import { DialError } from '../../network/network.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { readAll, readLine, toolName } from '../../userland/tools/input.ts';
-import type { Rows, SqlResult } from '../sql/engine.ts';
+import type { Rows, SqlResult } from '../sql/session.ts';
 import { statementsOf } from '../sql/statements.ts';
-import { releaseOf, type Catalogue, type Greeting, type Reply } from './session.ts';
+import type { Catalogue } from './catalogue.ts';
+import { releaseOf, type Greeting, type Reply } from './session.ts';
 import { notSimulatedOption } from '../../userland/tools/real-flags.ts';
 
 export interface Options {
@@ -169,7 +170,7 @@ export class PostgresConnection {
   /** How the last statement left the transaction: part of the prompt. */
   block: Reply['block'];
 
-  async run(sql: string): Promise<SqlResult & Pick<Reply, 'warning'>> {
+  async run(sql: string): Promise<SqlResult & Pick<Reply, 'warnings'>> {
     const reply = await this.#ask(sql);
     this.block = reply.block;
     if (reply.kind !== 'error') return reply;
@@ -276,11 +277,14 @@ class Psql {
     let status = 0;
     let pending = '';
     for (const [index, line] of text.split('\n').entries()) {
-      if (pending.trim() === '' && line.trim().startsWith('\\')) {
+      if (line.trim().startsWith('\\') && pending.trim() === '') {
         status = await this.#command(line.trim());
         continue;
       }
-      const { whole, rest } = statementsOf(`${pending}${line}\n`);
+      pending += `${line}\n`;
+      // A long statement is not split again at each of its lines.
+      if (!line.includes(';')) continue;
+      const { whole, rest } = statementsOf(pending);
       pending = rest;
       for (const sql of whole) {
         status = await this.#statement(`${sql};`, place && `${place}${index + 1}: `);
@@ -321,9 +325,9 @@ class Psql {
   async #statement(sql: string, place = ''): Promise<number> {
     try {
       const result = await this.#connection.run(sql);
-      if (result.warning !== undefined) this.#process.error(`WARNING:  ${result.warning}\n`);
+      for (const warning of result.warnings ?? []) this.#process.error(`WARNING:  ${warning}\n`);
       if (result.kind === 'rows') this.#show(result.rows);
-      if (result.tag !== undefined && !this.#options.quiet) this.#process.print(`${result.tag}\n`);
+      if (result.tag && !this.#options.quiet) this.#process.print(`${result.tag}\n`);
       return 0;
     } catch (error) {
       if (!(error instanceof PostgresError)) throw error;
@@ -369,7 +373,7 @@ class Psql {
             rows: [[user, 'Superuser, Create role, Create DB, Replication, Bypass RLS']],
           },
           '                             List of roles',
-          false,
+          '',
         ),
         0
       );
@@ -437,17 +441,22 @@ class Psql {
   }
 
   async #describe(name: string): Promise<number> {
-    const columns = await this.#connection.list({ list: 'columns', of: name.replace(/^public\./, '') });
+    const of = name.replace(/^public\./, '');
+    const columns = await this.#connection.list({ list: 'columns', of });
+    const footer = (await this.#connection.list({ list: 'constraints', of }))
+      .map(([heading, line], at, all) => `${heading === all[at - 1]?.[0] ? '' : `${heading}:\n`}    ${line}\n`)
+      .join('');
     if (columns.length === 0) return (this.#process.error(`Did not find any relation named "${name}".\n`), 1);
     this.#show(
       { columns: ['Column', 'Type', 'Collation', 'Nullable', 'Default'], rows: columns },
       `Table "public.${name}"`,
-      false,
+      footer,
     );
     return 0;
   }
 
-  #show({ columns, rows }: Rows, title?: string, counts = true): void {
+  /** @param footer in place of the number of rows */
+  #show({ columns, rows }: Rows, title?: string, footer?: string): void {
     const { bare, aligned } = this.#options;
     const text = (cell: string | null): string => cell ?? '';
     if (!aligned)
@@ -459,15 +468,9 @@ class Psql {
       return this.#process.print(
         `${rows.map((row, index) => `-[ RECORD ${index + 1} ]\n${columns.map((name, at) => `${name} | ${text(row[at]!)}\n`).join('')}`).join('')}\n`,
       );
+    const widthOf = (cell: string): number => Math.max(...cell.split('\n').map(({ length }) => length));
     const widths = columns.map((name, index) =>
-      Math.max(
-        bare ? 0 : name.length,
-        ...rows.flatMap((row) =>
-          text(row[index]!)
-            .split('\n')
-            .map(({ length }) => length),
-        ),
-      ),
+      rows.reduce((width, row) => Math.max(width, widthOf(text(row[index]!))), bare ? 0 : name.length),
     );
     const center = (word: string, width: number): string =>
       `${' '.repeat(Math.floor((width - word.length) / 2))}${word}`.padEnd(width);
@@ -497,7 +500,7 @@ class Psql {
     const heading =
       title === undefined ? '' : `${title.startsWith(' ') ? title : center(title, head.length).trimEnd()}\n`;
     this.#process.print(
-      `${heading}${head}\n${widths.map((width) => '-'.repeat(width + 2)).join('+')}\n${body}${counts ? `(${rows.length} row${rows.length === 1 ? '' : 's'})\n` : ''}\n`,
+      `${heading}${head}\n${widths.map((width) => '-'.repeat(width + 2)).join('+')}\n${body}${footer ?? `(${rows.length} row${rows.length === 1 ? '' : 's'})\n`}\n`,
     );
   }
 }

@@ -5,6 +5,7 @@ import { ENTRYPOINT, entrypointText, findsServer } from '../entrypoint-text.ts';
 import { image, PATH, tags, type Image } from '../image.ts';
 import { releases } from '../releases.ts';
 import { InitScripts } from '../sql/init-script.ts';
+import { Transaction } from '../sql/transaction.ts';
 import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
 import { serveUntilTold } from '../until-told.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from '../userlands.ts';
@@ -30,8 +31,8 @@ import {
   startRefusal,
 } from './rights.ts';
 import { SERVER_ID, unlessExcused } from '../server-rights.ts';
-import { alterRole, DATA, ownerOf, rolesOf } from './roles.ts';
-import { buildOf, knownTo, serveClient, storeOf, versionOf, wordsOf } from './session.ts';
+import { DATA, ownerOf, rolesOf } from './roles.ts';
+import { buildOf, serveClient, sessionOf, storeOf, versionOf, wordsOf } from './session.ts';
 import { claimDataDirectory } from './second-server.ts';
 import { postgresTools } from './tools.ts';
 import { readFileVariables } from '../file-variables.ts';
@@ -112,7 +113,7 @@ async function entrypoint(process: Process): Promise<number> {
       firstStartRefusal(process);
     if (refusal) return (process.error(`${refusal}\n`), 1);
     const database = process.env['POSTGRES_DB'] || ownerOf(process);
-    store.write({ postgres: {}, template0: {}, template1: {}, [database]: {} });
+    store.initialize(['postgres', 'template0', 'template1', database]);
     writeVersionFile(process);
     rolesOf(process).initialize();
     const complaint = runScripts(process, database);
@@ -143,9 +144,9 @@ function superuserRefusal(name: string): string | undefined {
 /** What is mounted there runs once, when the data directory is new. */
 function runScripts(process: Process, database: string): string | undefined {
   const { files } = process.world;
-  const known = (name: string): ReturnType<typeof knownTo> => knownTo(process, name, database, ownerOf(process));
-  const alterAccount = (sql: string): boolean => alterRole(process, sql, ownerOf(process));
-  const scripts = new InitScripts(process, storeOf(process), { database, dialect: 'postgres', known, alterAccount });
+  const warn = (text: string): void => process.error(`WARNING:  ${text}\n`);
+  const greeting = { database, user: ownerOf(process) };
+  const scripts = new InitScripts(process, () => sessionOf(process, greeting, new Transaction(storeOf(process)), warn));
   for (const path of files
     .list(SCRIPTS)
     .sort()

@@ -18,7 +18,7 @@ export const ownerOf = (process: Process): string => Object.keys(rolesOf(process
 /** Runs `ALTER USER name WITH PASSWORD 'text'`. @returns false for any other statement @throws SqlError */
 export function alterRole(process: Process, sql: string, currentUser: string): boolean {
   if (!/^\s*alter\s+(user|role)\b/i.test(sql)) return false;
-  const reader = new Reader(sql, false);
+  const reader = new Reader(sql, 'postgres');
   if (!reader.has('alter', 'user')) reader.expect('alter', 'role');
   const isCurrent = ['current_user', 'current_role', 'session_user'].some((word) => reader.has(word));
   const role = isCurrent ? currentUser : reader.name();

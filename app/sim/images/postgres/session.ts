@@ -2,11 +2,14 @@ import type { Connection } from '../../machinery/streams.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { readLine } from '../../userland/tools/input.ts';
 import { dateParts } from '../../userland/dates.ts';
-import { runSql, type SqlResult } from '../sql/engine.ts';
+import { runSql } from '../sql/engine.ts';
 import { SqlError } from '../sql/error.ts';
+import { Refusal } from '../sql/refusals.ts';
+import type { Session, SqlResult } from '../sql/session.ts';
 import { SqlStore } from '../sql/store.ts';
 import { boundaryOf, Transaction } from '../sql/transaction.ts';
-import { isUnmodelled, reportUnmodelled } from '../sql/unmodelled.ts';
+import { isUnmodelled, reportLimit, reportUnmodelled, warningsTo } from '../sql/unmodelled.ts';
+import { listed, type Catalogue } from './catalogue.ts';
 import { alterRole, DATA, rolesOf } from './roles.ts';
 
 /** Who connects, and to which database. The first line on the wire. */
@@ -16,12 +19,9 @@ export interface Greeting {
   readonly database: string;
 }
 
-/** What psql's backslash commands ask the system tables. */
-export type Catalogue = { readonly list: 'databases' | 'tables' } | { readonly list: 'columns'; readonly of: string };
-
 /** Lines of JSON take the place of PostgreSQL's messages. `at`: where in the statement the trouble is. */
 export type Reply = ({ readonly kind: 'error'; readonly message: string; readonly at?: number } | SqlResult) & {
-  readonly warning?: string;
+  readonly warnings?: readonly string[];
   /** In a transaction, or in one that an error has ended: what psql shows in its prompt. */
   readonly block?: '*' | '!';
 };
@@ -29,7 +29,7 @@ export type Reply = ({ readonly kind: 'error'; readonly message: string; readonl
 const encoder = new TextEncoder();
 
 export function storeOf(process: Process): SqlStore {
-  return new SqlStore(process.world.files, `${process.env['PGDATA'] ?? DATA}/base.json`);
+  return SqlStore.of(process, `${process.env['PGDATA'] ?? DATA}/base.json`, 'postgres');
 }
 
 /** Those on the same machine are trusted, as the image's pg_hba.conf has it. */
@@ -40,7 +40,7 @@ function refused(process: Process, { user, password, database }: Greeting, addre
   if (!isTrusted && !(roles.has(user) && passwords[user] === password))
     return password === undefined ? 'password' : `password authentication failed for user "${user}"`;
   if (!roles.has(user)) return `role "${user}" does not exist`;
-  return storeOf(process).read()[database] ? undefined : `database "${database}" does not exist`;
+  return storeOf(process).read().tablesOf(database) ? undefined : `database "${database}" does not exist`;
 }
 
 /** One client: its greeting, then its statements, until it goes. */
@@ -73,7 +73,7 @@ async function serveStatements(process: Process, connection: Connection, log: (t
   ) {
     await process.compute(0.1);
     const sql = JSON.parse(line) as string | Catalogue;
-    const reply = typeof sql === 'string' ? client.run(sql) : list(process, sql, greeting.database);
+    const reply = client.answer(sql);
     if (reply.kind === 'error')
       log(
         `ERROR:  ${reply.message}${reply.at === undefined ? '' : ` at character ${reply.at + 1}`}\nSTATEMENT:  ${sql}`,
@@ -81,39 +81,6 @@ async function serveStatements(process: Process, connection: Connection, log: (t
     answer(reply);
   }
   connection.close();
-}
-
-function list(process: Process, asked: Catalogue, database: string): Reply {
-  const databases = storeOf(process).read();
-  const rows = (columns: readonly string[], found: readonly (readonly (string | null)[])[]): Reply => ({
-    kind: 'rows',
-    rows: { columns, rows: found },
-  });
-  if (asked.list !== 'columns')
-    return rows(
-      ['name'],
-      Object.keys(asked.list === 'databases' ? databases : databases[database]!)
-        .sort()
-        .map((name) => [name]),
-    );
-  const table = databases[database]![asked.of];
-  const typeName = (type: string): string =>
-    type
-      .replace(/^(int|serial)$/, 'integer')
-      .replace(/^bigserial$/, 'bigint')
-      .replace(/^varchar/, 'character varying')
-      .replace(/^timestamp$/, 'timestamp without time zone')
-      .replace(/^bool$/, 'boolean');
-  return rows(
-    ['Column', 'Type', 'Collation', 'Nullable', 'Default'],
-    (table?.columns ?? []).map(({ name, type, isRequired, counts, byDefault }) => [
-      name,
-      typeName(type),
-      '',
-      isRequired ? 'not null' : '',
-      counts ? `nextval('${asked.of}_${name}_seq'::regclass)` : (byDefault ?? ''),
-    ]),
-  );
 }
 
 /** One client's statements, and the transaction that they stand in. models src/backend/access/transam/xact.c */
@@ -129,11 +96,28 @@ class Client {
     this.#transaction = new Transaction(storeOf(process));
   }
 
-  run(sql: string): Reply {
-    const boundary = boundaryOf(sql);
-    const reply = boundary ? this.#cross(boundary) : this.#execute(sql);
+  answer(asked: string | Catalogue): Reply {
+    let reply: Reply;
+    try {
+      reply = typeof asked === 'string' ? this.#run(asked) : this.#list(asked);
+    } catch (error) {
+      reply = failureOf(this.#process, typeof asked === 'string' ? asked : '', error);
+    }
     if (reply.kind === 'error') this.#hasFailed = this.#transaction.isOpen;
     return this.#transaction.isOpen ? { ...reply, block: this.#hasFailed ? '!' : '*' } : reply;
+  }
+
+  #run(sql: string): Reply {
+    const boundary = boundaryOf(sql);
+    if (boundary) return this.#cross(boundary);
+    return this.#hasFailed ? ABORTED : execute(this.#process, sql, this.#greeting, this.#transaction);
+  }
+
+  #list(asked: Catalogue): Reply {
+    return {
+      kind: 'rows',
+      rows: { columns: [], rows: listed(asked, this.#transaction.read(), this.#greeting.database) },
+    };
   }
 
   #cross(boundary: 'BEGIN' | 'COMMIT' | 'ROLLBACK'): Reply {
@@ -142,7 +126,7 @@ class Client {
       kind: 'done',
       tag,
       count: 0,
-      ...(warning === undefined ? {} : { warning }),
+      ...(warning === undefined ? {} : { warnings: [warning] }),
     });
     if (boundary === 'BEGIN') {
       if (this.#hasFailed) return ABORTED;
@@ -156,10 +140,6 @@ class Client {
     this.#hasFailed = false;
     return done(tag, isOpen ? undefined : 'there is no transaction in progress');
   }
-
-  #execute(sql: string): Reply {
-    return this.#hasFailed ? ABORTED : execute(this.#process, sql, this.#greeting, this.#transaction);
-  }
 }
 
 const ABORTED: Reply = {
@@ -167,8 +147,7 @@ const ABORTED: Reply = {
   message: 'current transaction is aborted, commands ignored until end of transaction block',
 };
 
-function execute(process: Process, sql: string, { database, user }: Greeting, store: Transaction): Reply {
-  const databases = store.read();
+function execute(process: Process, sql: string, greeting: Greeting, transaction: Transaction): Reply {
   const told = /^show\s+(\w+)/i.exec(sql);
   const settings: Readonly<Record<string, string>> = {
     server_version: versionOf(process),
@@ -182,27 +161,46 @@ function execute(process: Process, sql: string, { database, user }: Greeting, st
     return settings[told[1]!.toLowerCase()] === undefined
       ? { kind: 'error', message: reportUnmodelled(process, sql) }
       : { kind: 'rows', rows: { columns: [told[1]!.toLowerCase()], rows: [[settings[told[1]!.toLowerCase()]!]] } };
-  try {
-    const result = runSql(sql, {
-      databases,
-      database,
-      dialect: 'postgres',
-      known: (name) => knownTo(process, name, database, user),
-      // A password cannot be rolled back here.
-      alterAccount: (statement) => !store.isOpen && alterRole(process, statement, user),
-    });
-    if (result.tag !== undefined) store.write(databases);
-    return result;
-  } catch (error) {
-    if (!(error instanceof SqlError)) throw error;
-    if (isUnmodelled(sql, error)) return { kind: 'error', message: reportUnmodelled(process, sql) };
-    const at = sql.toLowerCase().lastIndexOf(error.subject.toLowerCase());
-    return {
-      kind: 'error',
-      message: wordsOf(error),
-      ...(at >= 0 && ['syntax', 'no-table', 'no-column'].includes(error.kind) ? { at } : {}),
-    };
-  }
+  const warnings: string[] = [];
+  return {
+    ...runSql(
+      sql,
+      sessionOf(process, greeting, transaction, (text) => warnings.push(text)),
+    ),
+    warnings,
+  };
+}
+
+export function sessionOf(
+  process: Process,
+  { database, user }: Pick<Greeting, 'database' | 'user'>,
+  transaction: Transaction,
+  warn: Session['warn'],
+): Session {
+  return {
+    transaction,
+    database,
+    dialect: 'postgres',
+    release: parseFloat(versionOf(process)),
+    known: (name) => knownTo(process, name, database, user),
+    // A password cannot be rolled back here.
+    alterAccount: (statement) => !transaction.isOpen && alterRole(process, statement, user),
+    ...warningsTo(process, warn),
+  };
+}
+
+function failureOf(process: Process, sql: string, error: unknown): Reply {
+  if (!(error instanceof SqlError || error instanceof Refusal))
+    return { kind: 'error', message: reportLimit(process, error) };
+  if (isUnmodelled(sql, error)) return { kind: 'error', message: reportUnmodelled(process, sql) };
+  const near =
+    error instanceof Refusal
+      ? error.words.near
+      : /^(syntax|no-table|no-column)$/.test(error.kind)
+        ? error.subject
+        : undefined;
+  const at = near === undefined ? -1 : sql.toLowerCase().lastIndexOf(near.toLowerCase());
+  return { kind: 'error', message: wordsOf(error), ...(at >= 0 ? { at } : {}) };
 }
 
 export function versionOf({ world }: Process): string {
@@ -224,7 +222,7 @@ export function buildOf(process: Process): string {
   return `PostgreSQL ${releaseOf(process)} on x86_64-pc-${toolchain}, 64-bit`;
 }
 
-export function knownTo(process: Process, name: string, database: string, user: string): string | null | undefined {
+function knownTo(process: Process, name: string, database: string, user: string): string | null | undefined {
   const now = process.world.clock.now();
   const { year, month, day, time } = dateParts(now);
   const date = `${year}-${month}-${day}`;
@@ -242,7 +240,9 @@ export function knownTo(process: Process, name: string, database: string, user: 
   return values[name];
 }
 
-export function wordsOf({ kind, subject }: SqlError): string {
+export function wordsOf(error: SqlError | Refusal): string {
+  if (error instanceof Refusal) return error.words.postgres;
+  const { kind, subject } = error;
   switch (kind) {
     case 'no-table':
       return `relation "${subject}" does not exist`;
@@ -254,10 +254,6 @@ export function wordsOf({ kind, subject }: SqlError): string {
       return `database "${subject}" does not exist`;
     case 'database-exists':
       return `database "${subject}" already exists`;
-    case 'duplicate':
-      return 'duplicate key value violates unique constraint';
-    case 'null':
-      return `null value in column "${subject}" violates not-null constraint`;
     case 'no-account':
       return `role "${subject}" does not exist`;
     case 'account-exists':

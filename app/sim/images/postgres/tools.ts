@@ -42,20 +42,19 @@ function dump(process: Process): Promise<number> {
   const options = readOptions(process);
   return connected(process, options, options.database ?? options.operands[0] ?? options.user, async (connection) => {
     process.print('--\n-- PostgreSQL database dump\n--\n\n');
+    let [constraints, foreignKeys] = ['', ''];
     for (const [name] of await connection.list({ list: 'tables' })) {
-      const columns = (await connection.list({ list: 'columns', of: name! })).map(
-        ([column, type, , nullable, byDefault]) =>
-          `    ${column} ${/^nextval/.test(byDefault ?? '') ? 'serial' : `${type}${byDefault ? ` DEFAULT ${byDefault}` : ''}${nullable ? ' NOT NULL' : ''}`}`,
-      );
-      process.print(
-        `--\n-- Name: ${name}; Type: TABLE; Schema: public; Owner: ${options.user}\n--\n\nCREATE TABLE public.${name} (\n${columns.join(',\n')}\n);\n\n`,
-      );
+      const [[create, insert, own, foreign] = []] = await connection.list({ list: 'dump', of: name! });
+      process.print(`--\n-- Name: ${name}; Type: TABLE; Schema: public; Owner: ${options.user}\n--\n\n${create}\n\n`);
       const result = await connection.run(`SELECT * FROM "${name}"`);
       if (result.kind === 'rows')
-        for (const row of result.rows.rows)
-          process.print(`INSERT INTO public.${name} VALUES (${row.map(quoted).join(', ')});\n`);
+        for (const row of result.rows.rows) process.print(`${insert} VALUES (${row.map(quoted).join(', ')});\n`);
       process.print('\n');
+      constraints += own;
+      foreignKeys += foreign;
     }
+    // Last, so that the order of the tables does not matter.
+    process.print(constraints + foreignKeys);
     process.print('--\n-- PostgreSQL database dump complete\n--\n\n');
   });
 }

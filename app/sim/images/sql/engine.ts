@@ -1,50 +1,52 @@
-import { SqlError } from './error.ts';
-import { compare, isTrue, readExpression, readList, type Expression, type Scope, type Value } from './expressions.ts';
+import { readExpression, type Expression, type Scope } from './expressions.ts';
 import { Reader } from './lexer.ts';
-import type { Column, Databases, Table } from './store.ts';
+import { generatedValue, wrongValueCount } from './refusals.ts';
+import { rowScope, type RowScope, type Source } from './row-scope.ts';
+import { columnIndex, type Dialect, type Row, type Value } from './schema.ts';
+import { readTable, SchemaStatement } from './schema-statements.ts';
+import { done, type Rows, type Session, type SqlResult } from './session.ts';
+import type { NumberedRow, Table } from './table.ts';
+import { compare, isTrue } from './values.ts';
+import type { Writer } from './writer.ts';
 
-export interface Rows {
-  readonly columns: readonly string[];
-  readonly rows: readonly (readonly Value[])[];
-}
+/** Dumps have it in a comment that only MySQL runs, and set it back from a variable. */
+const FOREIGN_KEY_CHECKS = /^(?:\/\*!\d*\s*)?set\s.*\bforeign_key_checks\s*=\s*(\w*)/is;
 
-/** What a statement led to: rows, or how many it changed. `tag` is PostgreSQL's word for it. */
-export type SqlResult =
-  | { readonly kind: 'rows'; readonly rows: Rows; /** Of what was changed besides. */ readonly tag?: string }
-  | { readonly kind: 'done'; readonly tag: string; readonly count: number };
-
-/** Where a statement runs. */
-export interface Session {
-  readonly databases: Databases;
-  readonly database: string;
-  readonly dialect: 'mysql' | 'postgres';
-  /** `version()`, `now()`, `@@hostname` */
-  known(name: string): Value | undefined;
-  /** Runs a statement that changes a password, which each server words in its own way. False: it is another statement. */
-  alterAccount(sql: string): boolean;
-}
-
-const done = (tag: string, count = 0): SqlResult => ({ kind: 'done', tag, count });
-
-/** One statement: tables, rows, conditions, groups, joins. What people type by hand, not all of SQL. Throws {@link SqlError}. */
+/**
+ * One statement: tables, rows, conditions, groups, joins. What people type by hand, not all of SQL.
+ * @throws SqlError, Refusal or NotSimulatedError, and has then changed nothing
+ */
 export function runSql(sql: string, session: Session): SqlResult {
   if (session.alterAccount(sql)) return done('ALTER ROLE');
-  const reader = new Reader(sql.trim().replace(/;\s*$/, ''), session.dialect === 'mysql');
-  const statement = new Statement(reader, session);
-  const result = statement.run();
-  if (reader.next.type !== 'end') reader.fail();
-  return result;
+  const reader = new Reader(sql.trim().replace(/;\s*$/, ''), session.dialect);
+  if (session.dialect !== 'postgres') {
+    const checks = FOREIGN_KEY_CHECKS.exec(sql.replace(/^(\s*--.*\n)*\s*/, ''))?.[1];
+    if (checks !== undefined) {
+      session.transaction.checksForeignKeys = !/^(0|off)$/i.test(checks);
+      return done('SET');
+    }
+  }
+  // Only comments, as at the end of a dump.
+  if (reader.next.type === 'end') return done('');
+  return session.transaction.run((writer) => {
+    writer.known = (name) => session.known(name);
+    const result = new Statement(reader, session, writer).run();
+    reader.expectEnd();
+    return result;
+  });
 }
 
 class Statement {
   readonly #reader: Reader;
   readonly #session: Session;
+  readonly #writer: Writer;
   /** What `*` stands for. */
   #sources: Table[] = [];
 
-  constructor(reader: Reader, session: Session) {
+  constructor(reader: Reader, session: Session, writer: Writer) {
     this.#reader = reader;
     this.#session = session;
+    this.#writer = writer;
   }
 
   run(): SqlResult {
@@ -53,160 +55,32 @@ class Statement {
     if (reader.has('insert', 'into')) return this.#insert();
     if (reader.has('update')) return this.#update();
     if (reader.has('delete', 'from')) return this.#delete();
-    if (reader.has('create', 'table')) return this.#createTable();
-    if (reader.has('create', 'database') || reader.has('create', 'schema')) return this.#createDatabase();
-    if (reader.has('drop', 'table')) return this.#drop('table');
-    if (reader.has('drop', 'database')) return this.#drop('database');
-    if (reader.has('alter', 'table')) return this.#alter();
-    if (reader.has('truncate')) {
-      reader.has('table');
-      this.#table().rows = [];
-      return done('TRUNCATE TABLE');
-    }
-    return reader.fail();
-  }
-
-  /** `test.messages`, or a table of the database in use. */
-  #place(): { tables: Record<string, Table>; name: string } {
-    const { databases, database } = this.#session;
-    const first = this.#reader.name();
-    if (!this.#reader.has('.')) return { tables: databases[database] ?? {}, name: first };
-    const tables = first === 'public' ? databases[database] : databases[first];
-    if (!tables) throw new SqlError('no-database', first);
-    return { tables, name: this.#reader.name() };
+    return new SchemaStatement(reader, this.#session, this.#writer).run();
   }
 
   #table(): Table {
-    const { tables, name } = this.#place();
-    const table = tables[name];
-    if (!table) throw new SqlError('no-table', name);
-    return table;
-  }
-
-  #createDatabase(): SqlResult {
-    const isQuiet = this.#reader.has('if', 'not', 'exists');
-    const name = this.#reader.name();
-    while (this.#reader.next.type !== 'end') this.#reader.take();
-    const { databases } = this.#session;
-    if (databases[name] && !isQuiet) throw new SqlError('database-exists', name);
-    databases[name] ??= {};
-    return done('CREATE DATABASE', 1);
-  }
-
-  #drop(what: 'table' | 'database'): SqlResult {
-    const isQuiet = this.#reader.has('if', 'exists');
-    const { tables, name } =
-      what === 'table' ? this.#place() : { tables: this.#session.databases, name: this.#reader.name() };
-    this.#reader.has('cascade');
-    if (!tables[name] && !isQuiet) throw new SqlError(what === 'table' ? 'no-table' : 'no-database', name);
-    delete tables[name];
-    return done(`DROP ${what.toUpperCase()}`);
-  }
-
-  #createTable(): SqlResult {
-    const reader = this.#reader;
-    const isQuiet = reader.has('if', 'not', 'exists');
-    const { tables, name } = this.#place();
-    reader.expect('(');
-    const columns: Column[] = [];
-    do {
-      if (reader.has('primary', 'key')) {
-        reader.expect('(');
-        const keys = [reader.name()];
-        while (reader.has(',')) keys.push(reader.name());
-        reader.expect(')');
-        for (const [index, column] of columns.entries())
-          if (keys.includes(column.name)) columns[index] = { ...column, isKey: true, isRequired: true };
-      } else if (['unique', 'foreign', 'constraint', 'key', 'index', 'check'].some((word) => reader.has(word)))
-        this.#skipClause();
-      else columns.push(this.#column());
-    } while (reader.has(','));
-    reader.expect(')');
-    while (reader.next.type !== 'end') reader.take();
-    if (tables[name]) {
-      if (!isQuiet) throw new SqlError('exists', name);
-    } else tables[name] = { columns, rows: [] };
-    return done('CREATE TABLE');
-  }
-
-  /** Up to the next comma or the end of the list. */
-  #skipClause(): void {
-    for (let depth = 0; this.#reader.next.type !== 'end'; this.#reader.take()) {
-      const { text, type } = this.#reader.next;
-      if (type !== 'sign') continue;
-      if (depth === 0 && (text === ',' || text === ')')) return;
-      depth += text === '(' ? 1 : text === ')' ? -1 : 0;
-    }
-  }
-
-  #column(): Column {
-    const reader = this.#reader;
-    const name = reader.name();
-    const start = reader.next;
-    reader.name();
-    if (reader.has('(')) while (!reader.has(')')) reader.take();
-    for (const word of ['unsigned', 'varying', 'precision'])
-      if (reader.has(word) && reader.has('(')) while (!reader.has(')')) reader.take();
-    const type = reader.textSince(start).toLowerCase();
-    let column: Column = { name, type, ...(/serial/.test(type) ? { counts: true, isRequired: true } : {}) };
-    for (;;) {
-      if (reader.has('not', 'null')) column = { ...column, isRequired: true };
-      else if (reader.has('null') || reader.has('unique')) continue;
-      else if (reader.has('auto_increment')) column = { ...column, counts: true };
-      else if (reader.has('primary', 'key')) column = { ...column, isKey: true, isRequired: true };
-      else if (reader.has('generated')) {
-        if (!reader.has('always')) reader.expect('by', 'default');
-        reader.expect('as', 'identity');
-        column = { ...column, counts: true };
-      } else if (reader.has('default')) {
-        const from = reader.next;
-        readExpression(reader, 3);
-        column = { ...column, byDefault: reader.textSince(from) };
-      } else if (reader.has('references')) this.#skipClause();
-      else return column;
-    }
-  }
-
-  #alter(): SqlResult {
-    const table = this.#table();
-    const reader = this.#reader;
-    if (reader.has('add')) {
-      reader.has('column');
-      const column = this.#column();
-      table.columns.push(column);
-      for (const row of table.rows) row.push(column.byDefault === undefined ? null : this.#valueOf(column.byDefault));
-    } else {
-      reader.expect('drop');
-      reader.has('column');
-      const at = columnAt(table, reader.name());
-      table.columns.splice(at, 1);
-      for (const row of table.rows) row.splice(at, 1);
-    }
-    return done('ALTER TABLE', table.rows.length);
+    return readTable(this.#reader, this.#writer.databases, this.#session.database);
   }
 
   #insert(): SqlResult {
     const reader = this.#reader;
     const table = this.#table();
-    const order = reader.has('(')
-      ? this.#names().map((name) => columnAt(table, name))
-      : table.columns.map((_, index) => index);
-    const added: (string | null)[][] = [];
-    if (reader.has('select')) for (const row of this.#select().rows) added.push(this.#newRow(table, order, row));
-    else {
-      if (!reader.has('values')) reader.expect('value');
-      do {
-        reader.expect('(');
-        added.push(
-          this.#newRow(
-            table,
-            order,
-            readList(reader).map((value) => value(this.#scope([]))),
-          ),
-        );
-      } while (reader.has(','));
-    }
-    table.rows.push(...added);
+    const named = reader.has('(') ? reader.names().map((name) => table.position(name)) : undefined;
+    const overrides = reader.has('overriding', 'system', 'value');
+    const given = reader.has('select') ? this.#select().rows : this.#values();
+    // Otherwise a clause that is not simulated, such as ON CONFLICT, would show as a broken constraint.
+    if (!reader.isNext('returning')) reader.expectEnd();
+    const order = named ?? table.columns.map((_, at) => at);
+    const mayOmit = !named && reader.dialect === 'postgres';
+    const added = given.map((values, index): Row => {
+      const hasMore = values.length > order.length;
+      if (hasMore || (values.length < order.length && !mayOmit)) throw wrongValueCount(index + 1, hasMore);
+      const assignments = new Map<number, Value>();
+      for (const [at, value] of values.entries()) if (value !== undefined) assignments.set(order[at]!, value);
+      const generated = table.columns.find(({ alwaysCounts }, at) => alwaysCounts && assignments.has(at));
+      if (generated && !overrides) throw generatedValue(generated.name);
+      return this.#writer.insert(table, assignments);
+    });
     this.#sources = [table];
     if (reader.has('returning'))
       return {
@@ -220,42 +94,42 @@ class Statement {
     return done(`INSERT 0 ${added.length}`, added.length);
   }
 
-  #names(): string[] {
-    const names = [this.#reader.name()];
-    while (this.#reader.has(',')) names.push(this.#reader.name());
-    this.#reader.expect(')');
-    return names;
+  /** Undefined stands for DEFAULT. */
+  #values(): (Value | undefined)[][] {
+    const reader = this.#reader;
+    if (!reader.has('values')) reader.expect('value');
+    const scope = this.#scope([]);
+    const rows: (Value | undefined)[][] = [];
+    do {
+      const values: (Value | undefined)[] = [];
+      reader.expect('(');
+      do values.push(reader.has('default') ? undefined : readExpression(reader)(scope));
+      while (reader.has(','));
+      reader.expect(')');
+      rows.push(values);
+    } while (reader.has(','));
+    return rows;
   }
 
-  #newRow(table: Table, order: readonly number[], given: readonly Value[]): (string | null)[] {
-    if (given.length !== order.length) throw new SqlError('syntax', 'VALUES');
-    const row = table.columns.map(({ byDefault }, index): string | null => {
-      const at = order.indexOf(index);
-      return (at < 0 ? null : given[at]!) ?? (byDefault === undefined || at >= 0 ? null : this.#valueOf(byDefault));
-    });
-    for (const [index, column] of table.columns.entries()) {
-      if (column.counts && row[index] === null)
-        row[index] = String(table.next ?? Math.max(0, ...table.rows.map((other) => Number(other[index]))) + 1);
-      if (column.counts) table.next = Math.max(table.next ?? 1, Number(row[index]) + 1);
-      if (row[index] === null && column.isRequired) throw new SqlError('null', column.name);
-      if (
-        column.isKey &&
-        table.columns.filter(({ isKey }) => isKey).length === 1 &&
-        table.rows.some((other) => other[index] === row[index])
-      )
-        throw new SqlError('duplicate', row[index]!);
-    }
-    return row;
+  #where(): Expression | undefined {
+    return this.#reader.has('where') ? readExpression(this.#reader) : undefined;
   }
 
-  #valueOf(text: string): Value {
-    return readExpression(new Reader(text, this.#session.dialect === 'mysql'))(this.#scope([]));
+  /** The rows that may meet a condition: by an index if it asks for one value of a column, otherwise all. */
+  #candidates(table: Table, condition: Expression | undefined): NumberedRow[] {
+    const { column = '', value = '' } = condition?.requires ?? {};
+    const at = columnIndex(table.columns, column);
+    const isPlain = /^(integer|decimal|text)$/.test(table.types[at]?.family ?? '');
+    return isPlain ? table.find([column], [value]) : table.all();
   }
 
-  #where(): (scope: Scope) => boolean {
-    if (!this.#reader.has('where')) return () => true;
-    const condition = readExpression(this.#reader);
-    return (scope) => isTrue(condition(scope));
+  /** Reads the end of UPDATE or DELETE. */
+  #hits(table: Table): NumberedRow[] {
+    const condition = this.#where();
+    this.#reader.expectEnd();
+    return this.#candidates(table, condition).filter(
+      ([, row]) => !condition || isTrue(condition(this.#scope([{ table, row }]))),
+    );
   }
 
   #update(): SqlResult {
@@ -263,36 +137,31 @@ class Statement {
     this.#reader.expect('set');
     const changes: [number, Expression][] = [];
     do {
-      const at = columnAt(table, this.#reader.name());
+      const at = table.position(this.#reader.name());
       this.#reader.expect('=');
-      changes.push([at, readExpression(this.#reader)]);
+      const byDefault = (): Value => this.#writer.defaultOf(table, at);
+      changes.push([at, this.#reader.has('default') ? byDefault : readExpression(this.#reader)]);
     } while (this.#reader.has(','));
-    const fits = this.#where();
-    const hits = table.rows.filter((row) => fits(this.#scope([{ table, row }])));
-    for (const row of hits)
-      for (const [at, value] of changes.map(
-        ([index, expression]) => [index, expression(this.#scope([{ table, row }]))] as const,
-      ))
-        row[at] = value;
+    const hits = this.#hits(table);
+    for (const [id, row] of hits)
+      this.#writer.update(table, id, new Map(changes.map(([at, value]) => [at, value(this.#scope([{ table, row }]))])));
     return done(`UPDATE ${hits.length}`, hits.length);
   }
 
   #delete(): SqlResult {
     const table = this.#table();
-    const fits = this.#where();
-    const kept = table.rows.filter((row) => !fits(this.#scope([{ table, row }])));
-    const count = table.rows.length - kept.length;
-    table.rows = kept;
-    return done(`DELETE ${count}`, count);
+    const hits = this.#hits(table);
+    for (const [id] of hits) this.#writer.delete(table, id);
+    return done(`DELETE ${hits.length}`, hits.length);
   }
 
   #select(): Rows {
     const reader = this.#reader;
     const isDistinct = reader.has('distinct');
     const choices = this.#choices();
-    let scopes = reader.has('from') ? this.#from() : [this.#scope([])];
-    const fits = this.#where();
-    scopes = scopes.filter(fits);
+    const source = reader.has('from') ? this.#from() : () => [this.#scope([])];
+    const condition = this.#where();
+    let scopes: Scope[] = source(condition).filter((scope) => !condition || isTrue(condition(scope)));
     const groups = reader.has('group', 'by') ? this.#expressions() : undefined;
     const having = reader.has('having') ? readExpression(reader) : undefined;
     if (groups || choices.some((choice) => choice.expression?.isAggregate)) scopes = grouped(scopes, groups ?? []);
@@ -323,7 +192,7 @@ class Statement {
     } while (this.#reader.has(','));
     return [...scopes].sort((a, b) => {
       for (const { value, sign } of keys) {
-        const order = compare(value(a) ?? '', value(b) ?? '');
+        const order = compare(value(a) ?? '', value(b) ?? '', this.#session.dialect, value.type?.(a)?.family);
         if (order !== 0) return order * sign;
       }
       return 0;
@@ -352,18 +221,20 @@ class Statement {
     return all;
   }
 
-  /** `FROM a JOIN b ON …`: every row with every fitting one. */
-  #from(): Scope[] {
+  /** `FROM a JOIN b ON …`: every row with every fitting one. One table alone is read once WHERE is known. */
+  #from(): (condition: Expression | undefined) => Scope[] {
     const reader = this.#reader;
-    let found = this.#source().map((row) => [row]);
+    const first = this.#source();
+    let found: Source[][] | undefined;
     for (;;) {
       const isLeft = reader.has('left');
       if (isLeft) reader.has('outer');
       else reader.has('inner');
-      if (!reader.has('join') && !reader.has(',')) return found.map((rows) => this.#scope(rows));
-      const others = this.#source();
+      if (!reader.has('join') && !reader.has(','))
+        return (where) => (found ?? first(where).map((row) => [row])).map((rows) => this.#scope(rows));
+      const others = this.#source()();
       const condition = reader.has('on') ? readExpression(reader) : undefined;
-      found = found.flatMap((rows) => {
+      found = (found ?? first().map((row) => [row])).flatMap((rows) => {
         const pairs = others
           .map((other) => [...rows, other])
           .filter((pair) => !condition || isTrue(condition(this.#scope(pair))));
@@ -374,23 +245,22 @@ class Statement {
     }
   }
 
-  #source(): Source[] {
-    const name = this.#reader.next.text;
+  #source(): (condition?: Expression) => Source[] {
     const table = this.#table();
     this.#sources.push(table);
     this.#reader.has('as');
     const alias =
       ['word', 'name'].includes(this.#reader.next.type) && !CLAUSES.has(this.#reader.next.text.toLowerCase())
         ? this.#reader.name()
-        : name.toLowerCase();
-    return table.rows.map((row) => ({ table, row, alias }));
+        : table.place.table.toLowerCase();
+    return (condition) => this.#candidates(table, condition).map(([, row]) => ({ table, row, alias }));
   }
 
   #shown(choices: readonly Choice[], scopes: readonly Scope[]): Rows {
     const every = this.#sources.flatMap((table, index) =>
       table.columns.map((column, at) => ({
         title: column.name,
-        expression: (scope: Scope) => (scope as Row).sources[index]!.row[at] ?? null,
+        expression: (scope: Scope) => (scope as RowScope).sources[index]!.row[at] ?? null,
       })),
     );
     const columns = choices.flatMap((choice): { title: string; expression: (scope: Scope) => Value }[] =>
@@ -409,21 +279,8 @@ class Statement {
     };
   }
 
-  #scope(sources: readonly Source[]): Row {
-    return {
-      sources,
-      known: (name) => this.#session.known(name),
-      column(name, owner) {
-        for (const { table, row, alias } of sources) {
-          const at =
-            owner === undefined || owner === alias
-              ? table.columns.findIndex((column) => column.name === name.toLowerCase())
-              : -1;
-          if (at >= 0) return row[at] ?? null;
-        }
-        throw new SqlError('no-column', owner === undefined ? name : `${owner}.${name}`);
-      },
-    };
+  #scope(sources: readonly Source[]): RowScope {
+    return rowScope(sources, this.#writer.known);
   }
 }
 
@@ -452,19 +309,9 @@ interface Choice {
   readonly isNamed?: boolean;
 }
 
-interface Source {
-  readonly table: Table;
-  readonly row: readonly Value[];
-  readonly alias?: string;
-}
-
-interface Row extends Scope {
-  readonly sources: readonly Source[];
-}
-
 /** MySQL shows an expression as it was written, PostgreSQL the function's name. */
-function titleOf(written: string, dialect: Session['dialect']): string {
-  if (dialect === 'mysql' || /^\w+$/.test(written))
+function titleOf(written: string, dialect: Dialect): string {
+  if (dialect !== 'postgres' || /^\w+$/.test(written))
     return /^\d+$/.test(written) && dialect === 'postgres' ? '?column?' : written.replace(/^'(.*)'$/, '$1');
   return /^(\w+)\s*\(/.exec(written)?.[1]?.toLowerCase() ?? '?column?';
 }
@@ -474,14 +321,9 @@ function grouped(scopes: readonly Scope[], keys: readonly Expression[]): Scope[]
   const groups = new Map<string, Scope[]>(keys.length === 0 ? [['[]', []]] : []);
   for (const scope of scopes) {
     const key = JSON.stringify(keys.map((value) => value(scope)));
-    groups.set(key, [...(groups.get(key) ?? []), scope]);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(scope);
   }
-  const empty: Row = { sources: [], column: () => null, known: () => undefined };
+  const empty: RowScope = { sources: [], column: () => ({ value: null }), known: () => undefined };
   return [...groups.values()].map((group) => ({ ...(group[0] ?? empty), group }));
-}
-
-function columnAt({ columns }: Table, name: string): number {
-  const at = columns.findIndex((column) => column.name === name);
-  if (at < 0) throw new SqlError('no-column', name);
-  return at;
 }

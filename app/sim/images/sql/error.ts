@@ -7,8 +7,6 @@ export class SqlError extends Error {
     | 'exists'
     | 'no-database'
     | 'database-exists'
-    | 'duplicate'
-    | 'null'
     | 'no-account'
     | 'account-exists'
     | 'denied';

@@ -1,33 +1,35 @@
 import type { Process } from '../../linux/processes/process.ts';
-import { runSql, type Session } from './engine.ts';
+import { runSql } from './engine.ts';
 import { SqlError } from './error.ts';
+import { Refusal } from './refusals.ts';
+import type { Session } from './session.ts';
 import { statementsOf, withoutComments } from './statements.ts';
-import type { SqlStore } from './store.ts';
 import { boundaryOf } from './transaction.ts';
-import { isUnmodelled, reportUnmodelled } from './unmodelled.ts';
+import { isUnmodelled, reportLimit, reportUnmodelled } from './unmodelled.ts';
 
 const SWITCH_DATABASE = /^(?:use|\\c|\\connect)\s+[`"]?([\w-]+)/i;
+/** mysqldump writes tables in the order of their names, and so needs this comment to be run. */
+const KEY_CHECKS_COMMENT = /\/\*!\d*\s*(set\s[^*]*foreign_key_checks[^*]*)\*\//gi;
 
 /** Runs the SQL files of a new database server. What is not modelled is skipped with a notice, so the server still starts. */
 export class InitScripts {
   readonly #process: Process;
-  readonly #store: SqlStore;
-  readonly #session: Omit<Session, 'databases'>;
+  readonly #session: () => Session;
   /** After a skipped statement, any error may be a consequence of it. */
   #hasSkipped = false;
 
-  constructor(process: Process, store: SqlStore, session: Omit<Session, 'databases'>) {
+  /** @param session a new one for each file */
+  constructor(process: Process, session: () => Session) {
     this.#process = process;
-    this.#store = store;
     this.#session = session;
   }
 
   /** @returns the mistake at which the file stopped */
-  run(file: string): { readonly line: number; readonly error: SqlError } | undefined {
+  run(file: string): { readonly line: number; readonly error: SqlError | Refusal } | undefined {
     // A command of psql ends with its line.
-    const text = withoutComments(file).replace(/^[ \t]*\\[^\n;]*/gm, '$&;');
+    const text = withoutComments(file.replace(KEY_CHECKS_COMMENT, '$1')).replace(/^[ \t]*\\[^\n;]*/gm, '$&;');
     const { whole, rest } = statementsOf(text);
-    const session = { ...this.#session, databases: this.#store.read() };
+    const session = { ...this.#session() };
     for (const sql of [...whole, rest.trim()].filter((part) => part !== '' && !boundaryOf(part))) {
       const database = SWITCH_DATABASE.exec(sql)?.[1];
       if (database !== undefined) {
@@ -37,19 +39,20 @@ export class InitScripts {
       const error = this.#runStatement(sql, session);
       if (error) return { line: text.slice(0, text.indexOf(sql)).split('\n').length, error };
     }
-    this.#store.write(session.databases);
     return undefined;
   }
 
-  #runStatement(sql: string, session: Session): SqlError | undefined {
+  #runStatement(sql: string, session: Session): SqlError | Refusal | undefined {
     try {
       const result = runSql(sql, session);
       if (result.kind === 'done' && session.dialect === 'postgres') this.#process.print(`${result.tag}\n`);
     } catch (error) {
-      if (!(error instanceof SqlError)) throw error;
-      if (!this.#hasSkipped && !isUnmodelled(sql, error)) return error;
+      const isAnswer = error instanceof SqlError || error instanceof Refusal;
+      if (isAnswer && !this.#hasSkipped && !isUnmodelled(sql, error)) return error;
       this.#hasSkipped = true;
-      this.#process.error(`${reportUnmodelled(this.#process, sql, true)}\n`);
+      this.#process.error(
+        `${isAnswer ? reportUnmodelled(this.#process, sql, true) : reportLimit(this.#process, error)}\n`,
+      );
     }
     return undefined;
   }

@@ -1,4 +1,5 @@
 import { SqlError } from './error.ts';
+import type { Dialect } from './schema.ts';
 
 /** `word` keeps its case; names in quotes are `name`, whatever stands in them. */
 export interface Token {
@@ -8,7 +9,7 @@ export interface Token {
 }
 
 const TOKEN =
-  /\s+|--[^\n]*|\/\*[\s\S]*?\*\/|'((?:''|\\'|[^'])*)'|`([^`]*)`|"((?:""|[^"])*)"|(\d+(?:\.\d+)?)|(@{0,2}[A-Za-z_]\w*)|(<=|>=|<>|!=|\|\||::|[-+*/%(),.;=<>])/gy;
+  /\s+|--[^\n]*|\/\*[\s\S]*?\*\/|'((?:''|\\'|[^'])*)'|`([^`]*)`|"((?:""|[^"])*)"|((?:\d+(?:\.\d+)?|\.\d+)(?:[eE][-+]?\d{1,3}\b)?)|(@{0,2}[A-Za-z_]\w*)|(<=|>=|<>|!=|\|\||::|[-+*/%(),.;=<>~])/gy;
 
 /** @param quotesText "…" is text, as MySQL reads it, not a name */
 export function tokensOf(sql: string, quotesText: boolean): Token[] {
@@ -32,13 +33,15 @@ export function tokensOf(sql: string, quotesText: boolean): Token[] {
 
 /** A statement's tokens, with a place in them. */
 export class Reader {
+  readonly dialect: Dialect;
   readonly #sql: string;
   readonly #tokens: readonly Token[];
   #at = 0;
 
-  constructor(sql: string, quotesText: boolean) {
+  constructor(sql: string, dialect: Dialect) {
+    this.dialect = dialect;
     this.#sql = sql;
-    this.#tokens = tokensOf(sql, quotesText);
+    this.#tokens = tokensOf(sql, dialect !== 'postgres');
   }
 
   get next(): Token {
@@ -55,14 +58,18 @@ export class Reader {
     return this.#tokens[this.#at++]!;
   }
 
-  /** Takes these words or signs if they come next, all of them. */
-  has(...expected: readonly string[]): boolean {
-    const fits = expected.every((text, index) => {
+  isNext(...expected: readonly string[]): boolean {
+    return expected.every((text, index) => {
       const token = this.#tokens[this.#at + index];
       return (
         token !== undefined && (token.type === 'word' || token.type === 'sign') && token.text.toLowerCase() === text
       );
     });
+  }
+
+  /** Takes these words or signs if they come next, all of them. */
+  has(...expected: readonly string[]): boolean {
+    const fits = this.isNext(...expected);
     if (fits) this.#at += expected.length;
     return fits;
   }
@@ -71,10 +78,40 @@ export class Reader {
     if (!this.has(...expected)) this.fail();
   }
 
+  expectEnd(): void {
+    if (this.next.type !== 'end') this.fail();
+  }
+
   name(): string {
     const token = this.take();
     if (token.type !== 'name' && token.type !== 'word') this.fail(token);
     return token.type === 'name' ? token.text : token.text.toLowerCase();
+  }
+
+  /** Up to the closing parenthesis. */
+  names(): string[] {
+    const names = [this.name()];
+    while (this.has(',')) names.push(this.name());
+    this.expect(')');
+    return names;
+  }
+
+  /** Takes a pair of parentheses. @returns what is written between them */
+  enclosedText(): string {
+    this.expect('(');
+    const start = this.next;
+    for (let depth = 0; depth > 0 || !this.isNext(')'); this.take())
+      depth += Number(this.isNext('(')) - Number(this.isNext(')'));
+    const text = this.textSince(start);
+    this.take();
+    return text;
+  }
+
+  /** Takes all that is left. */
+  rest(): string {
+    const start = this.next;
+    this.#at = this.#tokens.length - 1;
+    return this.textSince(start);
   }
 
   fail(token = this.next): never {

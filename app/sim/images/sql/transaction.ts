@@ -1,4 +1,8 @@
-import type { Databases, SqlStore } from './store.ts';
+import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
+import type { Change, Databases } from './databases.ts';
+import { Refusal } from './refusals.ts';
+import type { SqlStore } from './store.ts';
+import { Writer } from './writer.ts';
 
 /** `BEGIN`, `START TRANSACTION`, `COMMIT`, `END`, `ROLLBACK`, `ABORT` and nothing else, as the word that PostgreSQL answers. */
 export function boundaryOf(sql: string): 'BEGIN' | 'COMMIT' | 'ROLLBACK' | undefined {
@@ -10,59 +14,87 @@ export function boundaryOf(sql: string): 'BEGIN' | 'COMMIT' | 'ROLLBACK' | undef
 }
 
 /**
- * What one client sees and changes.
- *
- * Between BEGIN and COMMIT its changes are its own. COMMIT writes the tables that it changed, whole: of two clients who change
- * one table at the same time, the later COMMIT stands. Real servers lock rows.
+ * What one client sees and changes. Between BEGIN and COMMIT its changes are its own: they are taken out of the databases
+ * while another client works, and put back afterwards.
  */
 export class Transaction {
+  /** MySQL's `foreign_key_checks`, which a dump switches off. */
+  checksForeignKeys = true;
   readonly #store: SqlStore;
-  #own: { readonly databases: Databases; readonly before: Databases } | undefined;
+  #changes: Change[] = [];
+  #isOpen = false;
 
   constructor(store: SqlStore) {
     this.#store = store;
   }
 
   get isOpen(): boolean {
-    return this.#own !== undefined;
+    return this.#isOpen;
   }
 
   read(): Databases {
-    return this.#own?.databases ?? this.#store.read();
+    return this.#store.holding(this.#changes) ?? this.#resume();
   }
 
-  /** After a statement that changed what {@link read} gave. */
-  write(databases: Databases): void {
-    if (!this.#own) this.#store.write(databases);
+  /** One statement, which changes all or nothing. */
+  run<T>(statement: (writer: Writer) => T): T {
+    const databases = this.read();
+    const { bytes } = databases;
+    const start = this.#changes.length;
+    try {
+      const writer = this.#writer(databases);
+      const result = statement(writer);
+      writer.checkKeys(this.#changes.slice(start));
+      this.#store.checkSize(bytes);
+      if (!this.#isOpen) this.commit();
+      return result;
+    } catch (error) {
+      for (const change of this.#changes.splice(start).reverse()) databases.undo(change);
+      throw error;
+    }
   }
 
   begin(): void {
-    this.#own = { databases: this.#store.read(), before: this.#store.read() };
+    this.#isOpen = true;
   }
 
   commit(): void {
-    if (!this.#own) return;
-    const { databases, before } = this.#own;
-    const now = this.#store.read();
-    for (const name of new Set([...Object.keys(databases), ...Object.keys(before)])) {
-      const tables = databases[name];
-      if (!tables) {
-        delete now[name];
-        continue;
-      }
-      for (const table of new Set([...Object.keys(tables), ...Object.keys(before[name] ?? {})])) {
-        if (JSON.stringify(tables[table]) === JSON.stringify(before[name]?.[table])) continue;
-        if (tables[table]) (now[name] ??= {})[table] = tables[table];
-        else delete now[name]?.[table];
-      }
-      now[name] ??= {};
+    try {
+      this.read();
+      this.#store.commit();
+    } finally {
+      this.rollback();
     }
-    this.#store.write(now);
-    this.rollback();
   }
 
-  /** Also when the client goes. */
+  /** The store undoes what it still holds before the next statement, also when the client just goes. */
   rollback(): void {
-    this.#own = undefined;
+    this.#changes = [];
+    this.#isOpen = false;
+  }
+
+  #writer(databases: Databases): Writer {
+    return new Writer(databases, this.#changes, this.#store.dialect, this.checksForeignKeys);
+  }
+
+  /** A real server would have let the other client wait for this one's locks. */
+  #resume(): Databases {
+    const databases = this.#store.read();
+    const earlier = this.#changes;
+    this.#store.hold((this.#changes = []));
+    const writer = this.#writer(databases);
+    try {
+      for (const change of earlier) {
+        if (!databases.canApply(change)) break;
+        writer.apply(change);
+      }
+      writer.checkKeys(this.#changes);
+      if (this.#changes.length === earlier.length) return databases;
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error;
+    }
+    this.#changes = [];
+    const remedy = 'Another client has changed the same rows, so this transaction was rolled back.';
+    throw new NotSimulatedError('limit', 'waiting for a lock on rows', remedy);
   }
 }

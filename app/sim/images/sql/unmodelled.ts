@@ -1,7 +1,9 @@
 import { diffChars } from 'diff';
-import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
+import { asLimit, NotSimulatedError, reportNotSimulated } from '../../linux/processes/not-simulated.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import type { SqlError } from './error.ts';
+import { SqlError } from './error.ts';
+import type { Refusal } from './refusals.ts';
+import type { Session } from './session.ts';
 import { withoutComments, withoutQuoted } from './statements.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
@@ -21,7 +23,9 @@ const CATALOGUE = /\b(pg_\w+|information_schema\.|performance_schema\.|mysql\.|s
  * Whether a statement failed only because the model knows a small part of SQL. It is the user's mistake only where that is
  * certain.
  */
-export function isUnmodelled(sql: string, { kind, subject }: SqlError): boolean {
+export function isUnmodelled(sql: string, error: SqlError | Refusal): boolean {
+  if (!(error instanceof SqlError)) return false;
+  const { kind, subject } = error;
   const code = withoutQuoted(withoutComments(sql)).trim().toLowerCase();
   if (kind === 'no-table' || kind === 'no-database') return CATALOGUE.test(code);
   if (kind === 'no-column')
@@ -52,3 +56,15 @@ export function reportUnmodelled(process: Process, sql: string, isSkipped = fals
     remedy: `${isSkipped ? 'It was skipped. ' : ''}The simulator runs only simple SQL and has not checked this statement.`,
   });
 }
+
+/** A limit ends the statement, never the server. Any other error is thrown on. @returns the message for the client or the log */
+export function reportLimit(process: Process, error: unknown): string {
+  const limit = asLimit(error);
+  if (!(limit instanceof NotSimulatedError)) throw error;
+  return reportNotSimulated(process, limit.notice);
+}
+
+export const warningsTo = (process: Process, warn: Session['warn']): Pick<Session, 'notice' | 'warn'> => ({
+  notice: (what, remedy) => warn(reportNotSimulated(process, { kind: 'syntax', what, remedy })),
+  warn,
+});

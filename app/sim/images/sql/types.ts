@@ -1,0 +1,224 @@
+// Column types: which values each one takes, and how it writes them.
+import { isNumber, rounded } from './decimal.ts';
+import type { Reader } from './lexer.ts';
+import { invalidJson, invalidValue, notInEnum, outOfRange, tooLong, type Cell } from './refusals.ts';
+import type { Dialect } from './schema.ts';
+import { timeType } from './time-types.ts';
+
+/** What decides how two values are compared and computed with. */
+export type Family = 'integer' | 'decimal' | 'float' | 'boolean' | 'text' | 'padded' | 'time' | 'uuid' | 'json';
+
+export interface SqlType {
+  readonly family: Family;
+  /** As PostgreSQL spells it. */
+  readonly name: string;
+  /** @returns the value as the column keeps it @throws Refusal */
+  accept(value: string, cell: Cell): string;
+}
+
+/** Reads a type of several words, such as `timestamp(3) with time zone`. */
+export function readTypeText(reader: Reader): string {
+  const start = reader.next;
+  reader.name();
+  for (const word of ['varying', 'precision']) reader.has(word);
+  if (reader.has('(')) while (!reader.has(')')) reader.take();
+  if (reader.has('with') || reader.has('without')) reader.expect('time', 'zone');
+  if (reader.dialect !== 'postgres') reader.has('unsigned');
+  // The labels of an enum keep their case.
+  return reader
+    .textSince(start)
+    .replace(/'(?:''|[^'])*'|[^']+/g, (part) => (part[0] === "'" ? part : part.toLowerCase()));
+}
+
+const INTEGERS: readonly (readonly [names: RegExp, bits: bigint, name: string])[] = [
+  [/^(tinyint|bool|boolean)$/, 8n, 'tinyint'],
+  [/^(smallint|int2|smallserial)$/, 16n, 'smallint'],
+  [/^mediumint$/, 24n, 'mediumint'],
+  [/^(int|integer|int4|serial)$/, 32n, 'integer'],
+  [/^(bigint|int8|bigserial)$/, 64n, 'bigint'],
+];
+
+/** MySQL's texts are limited in bytes. The larger ones hold more than a simulated database does. */
+const TEXT_BYTES: Readonly<Record<string, number>> = { tinytext: 255, text: 65_535 };
+
+/** Undefined: the type is not simulated, and its column takes any text. */
+export function typeOf(text: string, dialect: Dialect): SqlType | undefined {
+  const isPostgres = dialect === 'postgres';
+  const isUnsigned = /unsigned$/.test(text);
+  const name = text
+    .replace(/\(.*\)|unsigned$/gs, '')
+    .replace(/\s+/g, ' ')
+    .trim();
+  const [size, scale] = /\((\s*\d[\d\s,]*)\)/.exec(text)?.[1]!.split(',').map(Number) ?? [];
+  if (isPostgres && /^((tiny|medium|long)(int|text)|datetime|double)$/.test(name)) return undefined;
+  if (isPostgres && /^bool(ean)?$/.test(name)) return BOOLEAN;
+  if (!isPostgres && name === 'serial') return integerType('bigint', 64n, true);
+  const integer = INTEGERS.find(([names]) => names.test(name));
+  if (integer) return integerType(integer[2], integer[1], isUnsigned);
+  if (/^(numeric|decimal|dec)$/.test(name))
+    return decimalType(size ?? (isPostgres ? undefined : 10), scale ?? 0, isUnsigned);
+  if (/^(real|float[48]?|double( precision)?)$/.test(name) && size === undefined)
+    return floatType(name === 'float4' || name === (isPostgres ? 'real' : 'float'), isPostgres);
+  if (/^(varchar|char(acter)? varying)$/.test(name)) return varcharType(size);
+  if (/^char(acter)?$/.test(name)) return charType(size ?? 1, isPostgres);
+  if (/^(tiny|medium|long)?text$/.test(name)) return textType(isPostgres ? undefined : TEXT_BYTES[name]);
+  if (name === 'uuid' && dialect !== 'mysql') return UUID;
+  if (name === 'json' || name === 'jsonb') return jsonType(name, name === 'jsonb' || dialect === 'mysql');
+  if (name === 'enum' && !isPostgres) return enumType(text);
+  return timeType(name, size, dialect);
+}
+
+function integerType(name: string, bits: bigint, isUnsigned: boolean): SqlType {
+  const least = isUnsigned ? 0n : -(1n << (bits - 1n));
+  return {
+    family: 'integer',
+    name,
+    accept(value, cell) {
+      if (!isNumber(value.trim())) throw invalidValue(cell, value, name, 'integer');
+      const whole = rounded(value.trim(), 0);
+      if (BigInt(whole) < least || BigInt(whole) >= least + (1n << bits))
+        throw outOfRange(cell, `${name} out of range`);
+      return whole;
+    },
+  };
+}
+
+function decimalType(precision: number | undefined, scale: number, isUnsigned: boolean): SqlType {
+  return {
+    family: 'decimal',
+    name: precision === undefined ? 'numeric' : `numeric(${precision},${scale})`,
+    accept(value, cell) {
+      if (!isNumber(value.trim())) throw invalidValue(cell, value, 'numeric', 'decimal');
+      if (precision === undefined) return rounded(value.trim());
+      const kept = rounded(value.trim(), scale);
+      const wholeDigits = /^-?0*(\d*)/.exec(kept)![1]!.length;
+      if (wholeDigits <= precision - scale && !(isUnsigned && kept.startsWith('-'))) return kept;
+      const bound = precision === scale ? '1' : `10^${precision - scale}`;
+      throw outOfRange(
+        cell,
+        `numeric field overflow\nDETAIL:  A field with precision ${precision}, scale ${scale} must round to an absolute value less than ${bound}.`,
+      );
+    },
+  };
+}
+
+function floatType(isSingle: boolean, isPostgres: boolean): SqlType {
+  const name = isSingle ? 'real' : 'double precision';
+  /** PostgreSQL prints the fewest digits that give the same number again. */
+  const single = (number: number): number =>
+    (isPostgres ? [6, 7, 8, 9] : [6])
+      .map((digits) => Number(number.toPrecision(digits)))
+      .find((short) => !isPostgres || Math.fround(short) === number)!;
+  return {
+    family: 'float',
+    name,
+    accept(value, cell) {
+      if (!isNumber(value.trim())) throw invalidValue(cell, value, name, 'double');
+      const number = isSingle ? Math.fround(Number(value)) : Number(value);
+      if (!Number.isFinite(number)) throw outOfRange(cell, `"${value}" is out of range for type ${name}`);
+      return String(isSingle ? single(number) : number);
+    },
+  };
+}
+
+const BOOLEAN: SqlType = {
+  family: 'boolean',
+  name: 'boolean',
+  accept(value, cell) {
+    if (/^(t|true|y|yes|on|1)$/i.test(value.trim())) return 't';
+    if (/^(f|false|n|no|off|0)$/i.test(value.trim())) return 'f';
+    throw invalidValue(cell, value, 'boolean', 'integer');
+  },
+};
+
+function varcharType(length: number | undefined, base = 'character varying'): SqlType {
+  const name = length === undefined ? base : `${base}(${length})`;
+  return {
+    family: 'text',
+    name,
+    accept(value, cell) {
+      if (length === undefined || value.length <= length) return value;
+      const characters = [...value];
+      // Spaces beyond the end are cut off without an error.
+      if (characters.slice(length).some((character) => character !== ' ')) throw tooLong(cell, name);
+      return characters.slice(0, length).join('');
+    },
+  };
+}
+
+function charType(length: number, isPostgres: boolean): SqlType {
+  const varying = varcharType(length, 'character');
+  return {
+    family: 'padded',
+    name: varying.name,
+    accept(value, cell) {
+      const kept = varying.accept(value, cell).trimEnd();
+      return isPostgres ? kept + ' '.repeat(length - [...kept].length) : kept;
+    },
+  };
+}
+
+function textType(bytes = Infinity): SqlType {
+  return {
+    family: 'text',
+    name: 'text',
+    accept(value, cell) {
+      if (Buffer.byteLength(value) > bytes) throw tooLong(cell, 'text');
+      return value;
+    },
+  };
+}
+
+const UUID: SqlType = {
+  family: 'uuid',
+  name: 'uuid',
+  accept(value, cell) {
+    const digits = value
+      .replace(/^\{(.*)\}$/, '$1')
+      .replaceAll('-', '')
+      .toLowerCase();
+    if (!/^[\da-f]{32}$/.test(digits)) throw invalidValue(cell, value, 'uuid', 'uuid');
+    return digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  },
+};
+
+function enumType(text: string): SqlType {
+  const labels = [...text.matchAll(/'((?:''|[^'])*)'/g)].map(([, label]) => label!.replaceAll("''", "'"));
+  return {
+    family: 'text',
+    name: text,
+    accept(value, cell) {
+      const label = labels.find((one) => one.toLowerCase() === value.toLowerCase()) ?? labels[Number(value) - 1];
+      if (label === undefined) throw notInEnum(cell, value);
+      return label;
+    },
+  };
+}
+
+/** @param isBinary the server parses the document, and prints it in its own way */
+function jsonType(name: string, isBinary: boolean): SqlType {
+  return {
+    family: 'json',
+    name,
+    accept(value, cell) {
+      try {
+        JSON.parse(value);
+      } catch {
+        throw invalidJson(cell, value);
+      }
+      if (!isBinary) return value;
+      // Each scalar is wrapped in a string, so that a number keeps all its digits.
+      return binaryJsonText(
+        JSON.parse(value.replace(/"(?:\\.|[^"\\])*"|[-\w.+]+/g, (scalar) => JSON.stringify(scalar))),
+      );
+    },
+  };
+}
+
+/** Shorter keys come first. */
+function binaryJsonText(value: unknown): string {
+  if (typeof value === 'string') return value;
+  if (Array.isArray(value)) return `[${value.map(binaryJsonText).join(', ')}]`;
+  const entries = Object.entries(value as object).sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1));
+  return `{${entries.map(([name, item]) => `${name}: ${binaryJsonText(item)}`).join(', ')}}`;
+}
