@@ -4,7 +4,7 @@ import { componentsNamed } from '../cluster/component-groups.ts';
 import type { Chapter, Step } from '../contracts/lab/index.ts';
 import { namedAsOff } from '../grading/faults/switch-back-on.ts';
 import { switchesAfter } from './intended-outages.ts';
-import { hidesDetails } from './run/check-view.ts';
+import { hidesDetails } from '../grading/scene.ts';
 
 /**
  * @param injected the ids of the faults that are in the cluster

@@ -1,7 +1,7 @@
 import type { Check, CheckSpecs } from '../contracts/lab/index.ts';
 import { adviseOn } from './advice/advise.ts';
 import { leftOff, outageOf, type Outage } from './advice/switched-off.ts';
-import { unappliedFile } from './advice/unapplied-file.ts';
+import { adviseOnFiles, type FileAdvice } from './advice/unapplied-file.ts';
 import { remarkOnAnswer } from './advice/wrong-answer.ts';
 import { rightAnswers } from './checks/answer.ts';
 import { evaluateOver, fillExpressions } from './checks/expression.ts';
@@ -13,13 +13,11 @@ import { RoundTimes, watchForEdits } from './one-moment.ts';
 import type { Goal, Scene } from './scene.ts';
 import { withStateOfPods } from './sightings/state-of-pods.ts';
 
-export interface Grade extends CheckResult {
+export interface Grade extends CheckResult, Partial<FileAdvice> {
   /** A remark on what was found, from the author or from `advice/`. */
   readonly hint?: string | undefined;
   /** The remark did not apply when the step began, so it is about something that the learner did. */
   readonly isHintNew?: boolean;
-  /** Markdown. One of the step's manifests has not been applied as it is now. */
-  readonly unapplied?: string | undefined;
   /** An `always` check was broken. */
   readonly needsReset?: boolean;
   /** It failed while this component, without which the API serves nothing, did not run. */
@@ -42,7 +40,7 @@ export type Results = ReadonlyMap<string, Grade>;
 export class Grader {
   readonly #scene: Scene;
   readonly #grades = new Map<Check, Grade>();
-  readonly #memories = new Map<Check | Goal['applies'], Map<string, unknown>>();
+  readonly #memories = new Map<Check | 'files', Map<string, unknown>>();
   readonly #progress = new Map<Check, string>();
   /** By step: the learner's requests from before its work was done. */
   readonly #earlyRequests = new Map<string, CheckContext['requests']>();
@@ -169,7 +167,7 @@ export class Grader {
     this.#progress.delete(check);
   }
 
-  #memoryOf(owner: Check | Goal['applies']): CheckContext['memory'] {
+  #memoryOf(owner: Check | 'files'): CheckContext['memory'] {
     const memory = this.#memories.get(owner) ?? new Map<string, unknown>();
     this.#memories.set(owner, memory);
     return memory;
@@ -187,26 +185,19 @@ export class Grader {
     ).catch(() => undefined);
     // Applying a file does not help with a rehearsal that the learner has yet to run.
     const aboutCluster = failing.map(({ check }) => check).filter((check) => !check.rehearsal?.byLearner);
-    const unapplied = await this.#unapplied(step, aboutCluster, context);
-    const off = await leftOff(
-      graded.filter(([check]) => aboutCluster.includes(check)),
-      context,
-    ).catch(() => undefined);
+    const open = graded.filter(([check]) => aboutCluster.includes(check));
+    const withMemory = { ...context, memory: this.#memoryOf('files') };
+    const onFiles = await adviseOnFiles(step, this.#scene.filesOf(step), open, withMemory).catch(() => undefined);
+    const off = await leftOff(open, context).catch(() => undefined);
     return graded.map(([check, grade]) => [
       check,
       {
         ...grade,
         ...advice?.get(check),
-        ...(unapplied && check === aboutCluster[0] && { unapplied }),
+        ...onFiles?.get(check),
         ...(check === off?.check && { leftOff: off.sentence }),
       },
     ]);
-  }
-
-  async #unapplied({ applies }: Goal, failing: readonly Check[], context: CheckContext): Promise<string | undefined> {
-    // A check of the files names the difference itself.
-    if (!applies || failing.length === 0 || failing.some((check) => check.manifests)) return undefined;
-    return unappliedFile(applies, { ...context, memory: this.#memoryOf(applies) }).catch(() => undefined);
   }
 
   async #judge(step: Goal, check: Check, context: CheckContext): Promise<Grade> {

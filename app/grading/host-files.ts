@@ -13,7 +13,12 @@ export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test
 export interface FolderOptions {
   /** Also names that start with a dot, which kubectl and Helm read. */
   readonly withHidden?: boolean;
+  /** Only YAML and JSON files near the top, for a look at the whole folder in every round. */
+  readonly onlyManifests?: boolean;
 }
+
+/** As deep as `chart/templates/tests/pod.yaml`. Whatever a package manager unpacks is mostly deeper. */
+const MANIFEST_DEPTH = 4;
 
 const isHidden = (entry: string): boolean => entry.startsWith('.');
 
@@ -29,7 +34,11 @@ function entriesOf(directory: string): string[] {
 function* namesBelow(folder: string, name: string, options: FolderOptions): Generator<string> {
   const full = path.join(folder, name);
   if (!existsSync(full)) return;
-  if (!lstatSync(full, { throwIfNoEntry: false })?.isDirectory()) return yield name;
+  if (!lstatSync(full, { throwIfNoEntry: false })?.isDirectory()) {
+    if (!options.onlyManifests || isManifestName(name)) yield name;
+    return;
+  }
+  if (options.onlyManifests && (name.split('/').length >= MANIFEST_DEPTH || name.endsWith('node_modules'))) return;
   const entries = entriesOf(full);
   // They come last, so that a tool's cache does not use up the number of files.
   const hidden = options.withHidden ? entries.filter((entry) => isHidden(entry) && entry !== '.git') : [];

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { Cluster } from '../cluster/cluster.ts';
 import { TASK_HOME } from '../contracts/practice/exam-conditions.ts';
 import type { CheckContext } from './checks/check.ts';
-import { readFolder, type FolderOptions } from './host-files.ts';
+import { isManifestName, readFolder, type FolderOptions } from './host-files.ts';
 
 /** The text of a node's file, or of the files below a directory there, by path. */
 export function readOnNode(cluster: Cluster, node: string, path: string): [string, string][] {
@@ -21,5 +21,6 @@ export function readLearnerFiles(
   const root = posix.join(TASK_HOME, name);
   return readOnNode(cluster, host, root)
     .filter(([path]) => options.withHidden || !path.slice(root.length).includes('/.'))
+    .filter(([path]) => !options.onlyManifests || isManifestName(path))
     .map(([path, text]) => [posix.relative(TASK_HOME, path), text]);
 }

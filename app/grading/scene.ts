@@ -9,9 +9,30 @@ import { act, type ActionContext } from './faults/actions.ts';
 import { injectFault, revertFault, type Footprint } from './faults/faults.ts';
 import { switchBackOn } from './faults/switch-back-on.ts';
 import { settle } from './settle.ts';
+import type { Work } from './unapplied/file-uses.ts';
+import { digestsOfFiles } from './unapplied/written-files.ts';
 
 /** What is graded together: a step of a chapter, or a whole task. */
-export type Goal = Pick<Step, 'id' | 'checks' | 'constraints' | 'capture' | 'applies'>;
+export type Goal = Pick<Step, 'id' | 'checks' | 'constraints' | 'capture' | 'applies'> & Work;
+
+/** What decides whether one of the learner's files may be named in a step. */
+export interface StepFiles {
+  readonly digestsAtStart: readonly string[];
+  readonly otherSteps: readonly Work[];
+  readonly hasFault: boolean;
+  /** `resource/namespace/name` of the objects with a fault that the learner is not to repair. */
+  readonly faulted: readonly string[];
+  readonly hidesDetails: boolean;
+}
+
+/** A name, a value or a reason could be the cause that the learner is to find, or the answer to the question. */
+export function hidesDetails({
+  faults,
+  holdsBack = [],
+  checks,
+}: Pick<Step, 'faults' | 'holdsBack' | 'checks'>): boolean {
+  return faults.length > 0 || holdsBack.length > 0 || checks.some(({ answer }) => answer);
+}
 
 /** A task has no steps or faults. */
 type Scenario = Pick<Chapter, 'id' | 'steps' | 'faults' | 'removedSteps'> & Partial<Pick<Chapter, 'setup'>>;
@@ -36,6 +57,8 @@ export interface ChapterNote {
   latched: string[];
   /** By `step/check`: the remark that applied before the learner did anything, or an empty text. */
   firstHints: Record<string, string>;
+  /** By open step: digests of the learner's manifests when it began. */
+  filesAtStart?: Record<string, readonly string[]>;
   /** Digests of the chapter's set-ups and faults when it was last opened. */
   setups?: Readonly<Record<string, string>>;
   outdated?: OutdatedReason | undefined;
@@ -200,6 +223,7 @@ export class Scene {
 
   /** Evaluates a step's `capture`. A value whose object does not exist yet is taken as soon as it does. */
   async capture(step: Goal): Promise<void> {
+    this.#noteFiles(step);
     for (const [name, expression] of Object.entries(step.capture)) {
       const values = (this.note.captured[step.id] ??= {});
       if (name in values) continue;
@@ -208,6 +232,29 @@ export class Scene {
       values[name] = withoutBigInts(value);
       this.save();
     }
+  }
+
+  filesOf({ id }: Goal): StepFiles {
+    const { steps, faults } = this.#chapter;
+    const { filesAtStart = {}, injected, footprints } = this.note;
+    const step = steps.find((one) => one.id === id);
+    const lasting = faults.filter((fault) => injected.includes(fault.id) && !fault.repairedByLearner);
+    return {
+      digestsAtStart: filesAtStart[id] ?? [],
+      otherSteps: steps.filter((one) => one !== step),
+      hasFault: injected.length > 0,
+      faulted: lasting.flatMap((fault) => Object.keys(footprints[fault.id] ?? {})),
+      hidesDetails: step !== undefined && hidesDetails(step),
+    };
+  }
+
+  /** A reset leaves the learner's files as they are, so it does not make the step take them anew. */
+  #noteFiles({ id }: Goal): void {
+    const { filesAtStart = {}, states = {} } = this.note;
+    if (filesAtStart[id]) return;
+    const open = Object.entries(filesAtStart).filter(([step]) => states[step] === 'open');
+    this.note.filesAtStart = { ...Object.fromEntries(open), [id]: digestsOfFiles(this.#context()) };
+    this.save();
   }
 
   /** Takes the step's faults back while it is open. They stay in the note, or `follow` would inject them again. */

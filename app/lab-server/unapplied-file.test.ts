@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import * as reader from '../base/yaml/read-manifest-file.ts';
-import { unappliedFile } from '../grading/advice/unapplied-file.ts';
+import { unappliedInSource } from '../grading/unapplied/declared-source.ts';
 import { TestLab } from './testing.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -29,9 +29,9 @@ async function kubectl(line: string): Promise<void> {
 
 const save = (name: string, text: string): void => writeFileSync(path.join(lab.folder, 'deploy', name), text);
 
-function advice(): Promise<string | undefined> {
+async function advice(): Promise<string | undefined> {
   const context = { cluster: lab.cluster, files: lab.folder, memory, now: 0, signal: new AbortController().signal };
-  return unappliedFile({ path: 'deploy', namespace }, { ...context, traceFrom: 0, given: undefined });
+  return (await unappliedInSource({ path: 'deploy', namespace }, { ...context, traceFrom: 0, given: undefined }))?.text;
 }
 
 beforeAll(async () => {
@@ -63,7 +63,8 @@ describe.each(['apply', 'create', 'apply --server-side'])('after kubectl %s', (v
 
     save('shop.yaml', SHOP.replace('shop:v1', 'shop:v2'));
     expect(await advice()).toBe(
-      '**`deploy/shop.yaml` differs from the cluster, and saving a file does not apply it.** In `deploy/shop.yaml`, Deployment `shop` has `spec.template.spec.containers[shop].image: shop:v2`. In the cluster it is `shop:v1`.',
+      '**`deploy/shop.yaml` differs from the cluster, and saving a file does not apply it.** In `deploy/shop.yaml`, Deployment `shop` has `spec.template.spec.containers[shop].image: shop:v2`. In the cluster it is `shop:v1`.' +
+        ` Run \`kubectl apply -f deploy/shop.yaml -n ${namespace}\`.`,
     );
   });
 
@@ -72,7 +73,7 @@ describe.each(['apply', 'create', 'apply --server-side'])('after kubectl %s', (v
     save('db-service.yaml', `${SERVICE}  publishNotReadyAddresses: true\n`);
     const told = await advice();
     expect(told).toMatch(/db-service\.yaml` differs.*publishNotReadyAddresses/);
-    expect(told).not.toMatch(/outage|kubectl/);
+    expect(told).not.toMatch(/outage|kubectl (replace|edit)/);
   });
 });
 

@@ -1,7 +1,7 @@
 // `labs check --feedback`: plays each wrong solution with the real words, and notes what the learner would be told.
 import type { Step } from '../../contracts/lab/index.ts';
 import type { LoadedChapter } from '../../course/index.ts';
-import { hidesDetails } from '../../course/run/check-view.ts';
+import { hidesDetails } from '../../grading/scene.ts';
 import type { DrawnTask } from '../../practice/index.ts';
 import type { Bench } from './bench.ts';
 import { printed, saysMoreThan, toldInRep, toldInStep, toldInTask, type Told } from './feedback.ts';

@@ -10,6 +10,7 @@ import { isNamedBy } from '../../shared/map/identity.ts';
 import type { Bench } from './bench.ts';
 import { givenAway } from './given-away.ts';
 import { mapStateAt, SCOPE } from './map-state.ts';
+import { namedAfterSolution, namedBeside } from './named-files-proof.ts';
 import { pictureOfMap, pictureOfObjects, showsObjects, type Picture } from './picture.ts';
 
 interface Playing {
@@ -39,7 +40,12 @@ export async function* solveWithPictures(step: Step, bench: Bench, playing: Play
   const unknownBefore = looks ? await unknownRows(step.inside, bench) : [];
   const shownBefore = await shownAnswers();
   bench.tell(`${step.id}: the solution`);
-  await bench.play(step.solve, playing.watch);
+  const falselyNamed = new Set<string>();
+  await bench.play(step.solve, async () => {
+    await (playing.watch ?? bench.check)();
+    for (const complaint of namedBeside(step, bench)) falselyNamed.add(complaint);
+  });
+  if (playing.isInCourse) yield* [...falselyNamed, ...namedAfterSolution(step, bench)];
   for (const text of new Set([...shownBefore, ...(await shownAnswers())]))
     yield `the picture answers the question of step ${step.id} with "${text}"; change or remove its holdsBack`;
   if (!(await bench.completes(step))) throw new Error(`step ${step.id} is not done: ${bench.explain(step)}`);

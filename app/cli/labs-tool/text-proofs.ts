@@ -17,7 +17,7 @@ import { keptChecksExist } from '../../course/gains.ts';
 import { formatProblem } from '../../course/loader/front-matter.ts';
 import { warningsOf } from '../../course/loader/loader.ts';
 import { inlineHtml } from '../../course/loader/text.ts';
-import { hidesDetails } from '../../course/run/check-view.ts';
+import { hidesDetails } from '../../grading/scene.ts';
 import { shownLine } from '../../course/run/solution.ts';
 import { figuresAreRight } from './figures/figure-jobs.ts';
 import { incidentsHaveHints } from './incident-hints-proof.ts';

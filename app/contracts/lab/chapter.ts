@@ -459,7 +459,7 @@ const step = z.strictObject({
   whySimulatorOnly: z.string().optional(),
   /** The same for a context, which may be built in any way, and whose nodes Orrery cannot reach. */
   whyNotOnContext: z.string().optional(),
-  /** What the learner edits and applies in this step. A check that fails says so if that has not been applied. */
+  /** Manifests that a failing check names when they are not applied, even untouched ones. An edited file needs no entry. */
   applies: z.strictObject(manifestSource).optional(),
   /** Run once, when the reader reaches the step. */
   setup: actions.optional(),

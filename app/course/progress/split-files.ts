@@ -4,7 +4,7 @@ import path from 'node:path';
 import { writeWhole } from '../../base/files/index.ts';
 import { folderWithin } from '../../base/files/within.ts';
 import type { EditorSession } from '../../contracts/ipc/editor.ts';
-import { editorSession } from '../../contracts/ipc/terminal-validators.ts';
+import { readSession, sessionFileIn } from '../../workspaces/editor-session.ts';
 import { listFiles } from '../../workspaces/files.ts';
 import type { WorkspaceStore } from '../../workspaces/store.ts';
 import type { LoadedChapter } from '../loader/loader.ts';
@@ -14,14 +14,6 @@ import { shippedBytes } from '../workspace.ts';
 type Owner = 'earlier' | 'later' | 'own';
 
 const ships = ({ folder }: LoadedChapter, name: string): boolean => existsSync(path.join(folder, 'files', name));
-
-function readSession(file: string): EditorSession | undefined {
-  try {
-    return editorSession.parse(JSON.parse(readFileSync(file, 'utf8'))) as EditorSession;
-  } catch {
-    return undefined;
-  }
-}
 
 function withFiles({ active }: EditorSession, files: EditorSession['files']): string {
   return JSON.stringify({ files, active: (files.find((file) => file.path === active) ?? files[0])?.path });
@@ -51,7 +43,7 @@ function copyFile(name: string, { earlier, later }: Halves, store: WorkspaceStor
 
 function carryDrafts(halves: Halves, store: WorkspaceStore): void {
   const { earlier, later } = halves;
-  const editorOf = ({ chapter }: LoadedChapter): string => path.join(store.folders(chapter.id).root, 'editor.json');
+  const editorOf = ({ chapter }: LoadedChapter): string => sessionFileIn(store.folders(chapter.id).root);
   const from = readSession(editorOf(earlier));
   const to = readSession(editorOf(later)) ?? { files: [] };
   // With `folder`, the paths are those of the learner's own folder.

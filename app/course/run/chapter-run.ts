@@ -53,6 +53,8 @@ export interface ChapterRunOptions {
   readonly cluster: Cluster;
   /** The folder in which the learner works. */
   readonly files: string;
+  /** The editor's unsaved texts in that folder. */
+  readonly drafts?: CheckContext['drafts'];
   /** The folder with the bundled kubectl and helm. By default, that of a checkout. */
   readonly tools?: string;
   /** Folders in it that `freshFiles` leaves alone. */
@@ -381,6 +383,7 @@ export class ChapterRun implements Disposable {
       clock,
       folder: loaded.folder,
       files: this.#options.files,
+      drafts: this.#options.drafts,
       tools: this.#options.tools,
       vars: this.#vars,
       signal: this.#abort.signal,

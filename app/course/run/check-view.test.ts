@@ -6,7 +6,8 @@ import type { Check } from '../../contracts/lab/index.ts';
 import { runCheck, type CheckContext } from '../../grading/checks/index.ts';
 import { briefOf, textOf } from '../../workspaces/step-brief.ts';
 import { loadChapter } from '../loader/loader.ts';
-import { chapterCheckView, hidesDetails } from './check-view.ts';
+import { hidesDetails } from '../../grading/scene.ts';
+import { chapterCheckView } from './check-view.ts';
 
 function object(kind: string, name: string, rest: object = {}, metadata: object = {}): { kind: string } {
   return { kind, metadata: { name, namespace: 'default', ...metadata }, ...rest } as { kind: string };

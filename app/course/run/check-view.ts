@@ -1,5 +1,5 @@
 // How a check is told in chapters, tasks and reps: first what was found, and then the author's tip.
-import type { Check, CheckView, Step } from '../../contracts/lab/index.ts';
+import type { Check, CheckView } from '../../contracts/lab/index.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
 import type { Grade } from '../../grading/grader.ts';
 import { sightingOfObserved } from '../../grading/sightings/sighting.ts';
@@ -13,15 +13,6 @@ const OUTAGES = {
   unexplained: 'The API server does not answer.',
 };
 const NO_WITNESS = 'What this is tested with is missing or not running. If you removed it, bring it back or reset.';
-
-/** A name, a value or a reason could be the cause that the learner is to find, or the answer to the question. */
-export function hidesDetails({
-  faults,
-  holdsBack = [],
-  checks,
-}: Pick<Step, 'faults' | 'holdsBack' | 'checks'>): boolean {
-  return faults.length > 0 || holdsBack.length > 0 || checks.some(({ answer }) => answer);
-}
 
 /** These sentences quote the cluster, so they are not read as Markdown. */
 function htmlOf(sentence: string): string {
@@ -73,7 +64,7 @@ function remarkOn({ over, requires }: Check, { hint, lacksWitness, isUnderway }:
 /** @param sentence HTML: what the check read, where that belongs in the finding */
 function failure(check: Check, role: Role, grade: Grade, isHidden: boolean, sentence?: string): CheckView {
   const { needsReset, error, lasting, outage, isHintNew } = grade;
-  const remark = remarkOn(check, grade);
+  const remark = grade.awaitsEdit ? undefined : remarkOn(check, grade);
   const words = inlineHtml(joined([check.failure_message, grade.advice]));
   // A rule has one way to be broken, so its words say what has happened. A request can fail in many.
   const isRule = (role === 'constraint' && !check.http) || needsReset === true;
@@ -81,10 +72,12 @@ function failure(check: Check, role: Role, grade: Grade, isHidden: boolean, sent
     inlineHtml(circumstances(grade, isHidden)),
     isRule && !grade.lacksWitness && words,
     // A remark takes the place of what was read, but not of the value that was found.
-    (remark ? (grade.seen?.isValue && !isHidden) || grade.hasNothingToJudge : !(outage && error)) && sentence,
+    !grade.awaitsEdit &&
+      (remark ? (grade.seen?.isValue && !isHidden) || grade.hasNothingToJudge : !(outage && error)) &&
+      sentence,
     remark && inlineHtml(remark),
   ]);
-  const tip = !isRule && !remark && !outage && wasJudged(grade) && words;
+  const tip = !isRule && !remark && !outage && !grade.awaitsEdit && wasJudged(grade) && words;
   return {
     ...identityOf(check, role),
     // A rule that could not be evaluated is not known to be broken.

@@ -5,42 +5,34 @@ import { isSystemNamespace } from '../../shared/namespaces.ts';
 import type { CheckContext, CheckResult } from '../checks/check.ts';
 import { listObjects } from '../checks/objects.ts';
 import { isSwitchedOff } from '../faults/switch-back-on.ts';
+import { needsOf, type Needs } from './check-needs.ts';
 
 export type Outage = 'etcd' | 'kube-apiserver';
 
-/** What a check depends on, as far as its text and its objects show. */
 interface Reach {
-  /** The check as JSON. */
-  readonly text: string;
-  /** It looks at Pods, or at something that only running Pods bring about. */
-  readonly needsPods: boolean;
+  readonly needs: Needs;
   /** The Pods that it read, or else all outside the system's namespaces. */
   readonly pods: readonly Pod[];
 }
 
-const ABOUT_PODS = /"(http|inPod|logs|hang|status)":|"Pod"|\b(pods|endpointslices)\.|\.status\b|rolledOut\(/;
-
-const isOnNode = ({ text, needsPods, pods }: Reach, node: string): boolean =>
-  text.includes(node) || (needsPods && pods.some(({ spec }) => spec?.nodeName === node));
+const isOnNode = ({ needs, pods }: Reach, node: string): boolean =>
+  needs.names.has(node) || (needs.pods && pods.some(({ spec }) => spec?.nodeName === node));
 
 /** By the first part of an id such as `kubelet/worker-1`: when a check needs it, and what to say. */
 const PARTS: Readonly<Record<string, readonly [(reach: Reach, node: string) => boolean, (node: string) => string]>> = {
   node: [isOnNode, (node) => `Node \`${node}\` is powered off.`],
   'container-runtime': [isOnNode, (node) => `The container runtime on \`${node}\` is not running.`],
   kubelet: [isOnNode, (node) => `The kubelet on \`${node}\` is not running.`],
-  'kube-proxy': [({ text }) => text.includes('"http":'), (node) => `kube-proxy on \`${node}\` is not running.`],
+  'kube-proxy': [({ needs }) => needs.serviceRules, (node) => `kube-proxy on \`${node}\` is not running.`],
   'kube-scheduler': [
-    ({ needsPods, pods }, instance) => !instance && needsPods && pods.some(({ spec }) => !spec?.nodeName),
+    ({ needs, pods }, instance) => !instance && needs.pods && pods.some(({ spec }) => !spec?.nodeName),
     () => 'The scheduler is not running.',
   ],
   'kube-controller-manager': [
-    ({ needsPods }, instance) => !instance && needsPods,
+    ({ needs }, instance) => !instance && needs.pods,
     () => 'The controller manager is not running.',
   ],
-  'cloud-controller-manager': [
-    ({ text }) => /[lL]oadBalancer\b/.test(text),
-    () => 'cloud-controller-manager is not running.',
-  ],
+  'cloud-controller-manager': [({ needs }) => needs.loadBalancer, () => 'cloud-controller-manager is not running.'],
 };
 
 function needsControlPlane({ answer, component, machine, requested, loaded, onNode }: Check): boolean {
@@ -70,12 +62,11 @@ function offByLearner({ cluster, isOffByPlan }: CheckContext): string[] {
 }
 
 function reachOf(check: Check, { seen }: CheckResult, all: readonly Pod[]): Reach {
-  const text = JSON.stringify({ ...check, name: '', seen: '', failure_message: '', keptAs: '', hints_when: '' });
   const read = all.filter(({ metadata }) =>
     seen?.objects?.some(({ kind, name }) => kind === 'Pod' && name === metadata?.name),
   );
   const own = all.filter(({ metadata }) => !isSystemNamespace(metadata?.namespace ?? ''));
-  return { text, needsPods: ABOUT_PODS.test(text), pods: read.length > 0 ? read : own };
+  return { needs: needsOf(check), pods: read.length > 0 ? read : own };
 }
 
 /** The first failing check that needs what the learner has left off. The sentence is Markdown. */

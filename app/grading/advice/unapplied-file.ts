@@ -1,74 +1,99 @@
-// A check can fail only because the learner has saved a manifest, and not applied it.
-import { posix } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
-import { isKustomizationName } from '../../base/real-programs/kustomization.ts';
-import type { KubeObject } from '../../contracts/k8s/index.ts';
-import type { Step } from '../../contracts/lab/index.ts';
+// A check can fail only because the learner has written a manifest, and has not saved or not applied it.
+import type { Check } from '../../contracts/lab/index.ts';
 import type { CheckContext } from '../checks/check.ts';
-import { mismatchesInWords } from '../checks/manifests.ts';
-import { isManifestName } from '../host-files.ts';
-import { readLearnerFiles } from '../learner-files.ts';
-import { compareObject, type Mismatch } from '../manifests/compare.ts';
-import { conflictingCopies } from '../manifests/copies.ts';
-import { valueAt, type Difference } from '../manifests/field-differences.ts';
-import { liveObjects } from '../manifests/live-objects.ts';
-import { byObject, namespaceOf, readPlainFiles, type Definition } from '../manifests/read-manifests.ts';
-import { code, copiesInWords, leftoverRemedy } from '../manifests/words.ts';
-import { lastApplied, wasPatched } from '../manifests/writers.ts';
+import { code } from '../manifests/words.ts';
+import type { Goal, StepFiles } from '../scene.ts';
+import { candidatesAmong, type Candidate } from '../unapplied/candidates.ts';
+import { unappliedInSource } from '../unapplied/declared-source.ts';
+import { examine, isReadBy, type Failing, type Found, type Inquiry } from '../unapplied/examine.ts';
+import { fileUsesOf, isWithin, type FileUses } from '../unapplied/file-uses.ts';
+import { isPatchPending } from '../unapplied/patch-file.ts';
+import { standingsOf } from '../unapplied/standing.ts';
+import { asCommand, differsFromCluster, hasUnsavedChanges } from '../unapplied/words.ts';
+import { writtenFiles } from '../unapplied/written-files.ts';
+import { subjectOf } from './subjects.ts';
 
-type Source = NonNullable<Step['applies']>;
-
-/** kubectl adds a namespace and an empty map of annotations to its record. */
-function comparable({ metadata: { labels = {}, annotations = {} }, ...rest }: KubeObject): unknown {
-  return { ...rest, labels, annotations };
+export interface FileAdvice {
+  /** Markdown. Which file is not saved or not applied, and what to run. */
+  readonly unapplied: string;
+  readonly unappliedPath: string;
+  /** The learner has just edited what the check reads, so a complaint about the cluster may be out of date. */
+  readonly awaitsEdit: boolean;
 }
 
-/** Whether the last apply sent just this. If so, any difference comes from a later command, and the file is no news. */
-function wasApplied(manifest: KubeObject, live: KubeObject): boolean {
-  const record = lastApplied(live);
-  return record !== undefined && isDeepStrictEqual(comparable(record), comparable(manifest));
+/** Applying a manifest does not change what the others read. */
+function readsObjects({ file, overlay, chart, pushed, onNode, auditPolicy, component, machine }: Check): boolean {
+  return !(file ?? overlay ?? chart ?? pushed ?? onNode ?? auditPolicy ?? component ?? machine);
 }
 
-/** A later command or a fault set the field, and nothing shows that the file has changed there. */
-function isMadeInCluster({ path }: Difference, manifest: KubeObject, live: KubeObject): boolean {
-  const record = lastApplied(live);
-  const isEdited = record !== undefined && !isDeepStrictEqual(valueAt(record, path), valueAt(manifest, path));
-  return !isEdited && wasPatched(live, path);
+/** The advice for each failing check that gets any. One file is named at a time. */
+export async function adviseOnFiles(
+  step: Goal,
+  stepFiles: StepFiles,
+  failing: Failing,
+  context: CheckContext,
+): Promise<Map<Check, FileAdvice>> {
+  const [first] = failing;
+  if (!first) return new Map();
+  const uses = fileUsesOf(step);
+  const aboutObjects = failing.filter(([check, { isUnderway }]) => readsObjects(check) && !isUnderway);
+  const subjects = aboutObjects.flatMap(([check]) => subjectOf(check) ?? []);
+  const files = writtenFiles(stepFiles.digestsAtStart, context);
+  const inquiry = { ...stepFiles, step, failing: aboutObjects, subjects, files, context };
+  // A check of the files names the difference itself.
+  const comparesFiles = failing.some(([check]) => check.manifests);
+  const unapplied = aboutObjects.length > 0 && !comparesFiles ? await firstUnapplied(uses, inquiry) : undefined;
+  const found = unapplied?.file.isUnsaved ? unapplied : (unsavedFile(uses, inquiry) ?? unapplied);
+  if (!found) return new Map();
+
+  const { file, text, standings } = found;
+  const [told] = found === unapplied ? aboutObjects[0]! : first;
+  const awaitsEdit = (graded: Failing[number]): boolean =>
+    file.isEdited && (standings.some((one) => isReadBy(graded, one)) || (graded[0] === told && !!file.sending));
+  const reminder = `${code(file.path)} is not applied yet.`;
+  return new Map(
+    failing
+      .filter((graded) => graded[0] === told || awaitsEdit(graded))
+      .map((graded) => [
+        graded[0],
+        { unapplied: graded[0] === told ? text : reminder, unappliedPath: file.path, awaitsEdit: awaitsEdit(graded) },
+      ]),
+  );
 }
 
-/** What the file has to say that the cluster has not been sent. */
-async function unappliedChanges(definition: Definition, source: Source, context: CheckContext): Promise<Mismatch[]> {
-  const { object } = definition;
-  const { apiVersion, kind, metadata } = object;
-  const sameKind = await liveObjects({ apiVersion, kind, namespace: source.namespace }, context);
-  const live = sameKind?.find((one) => one.metadata.name === metadata.name);
-  if (!sameKind || (live && wasApplied(object, live))) return [];
-  const mismatches = await compareObject(definition, { definitions: [] }, source, context);
-  // Replacing the file's objects would also undo what a step has done to them on purpose.
-  const remedy = leftoverRemedy(definition, source.namespace, false);
-  return mismatches
-    .filter(({ difference }) => !(live && difference && isMadeInCluster(difference, object, live)))
-    .map((mismatch) => (mismatch.remedy ? { ...mismatch, remedy } : mismatch));
+/** Of any type, such as a Dockerfile or a chart's values, if the step is about it. */
+function unsavedFile({ mentioned, checked }: FileUses, { step, files }: Inquiry): Found | undefined {
+  const paths = [...mentioned, ...checked, ...(step.applies ? [step.applies.path] : [])];
+  const file = files.find((one) => one.isUnsaved && one.isEdited && paths.some((path) => isWithin(one.path, path)));
+  return file && { file, standings: [], text: `${hasUnsavedChanges(file.path)} Commands read only what is saved.` };
 }
 
-/** Markdown: the first manifest that has not been applied as it is now, and how it differs from the cluster. */
-export async function unappliedFile(source: Source, context: CheckContext): Promise<string | undefined> {
-  const { path, namespace } = source;
-  const files = readLearnerFiles(context, path).filter(([file]) => [file, posix.dirname(file)].includes(path));
-  // What Kustomize applies is in no single file.
-  if (files.some(([file]) => isKustomizationName(posix.basename(file)))) return undefined;
-  const texts = files.filter(([file]) => isManifestName(file)).sort(([one], [other]) => (one < other ? -1 : 1));
-  const { definitions } = readPlainFiles(texts, context);
-  const here = definitions.filter(({ object }) => namespaceOf(object, namespace) === namespace);
-  for (const copies of byObject(here, namespace)) {
-    // Of two copies, one always differs from the cluster, however often the folder is applied.
-    const [conflict] = copies.length > 1 ? await conflictingCopies(copies, namespace, context) : [];
-    if (conflict) return copiesInWords(conflict);
-    const definition = copies.at(-1)!;
-    const changes = await unappliedChanges(definition, source, context);
-    if (changes.length === 0) continue;
-    const details = await mismatchesInWords(changes, { texts: new Map(texts), readings: [] }, context);
-    return `**${code(definition.file)} differs from the cluster, and saving a file does not apply it.** ${details}`;
+async function firstUnapplied(uses: FileUses, inquiry: Inquiry): Promise<Found | undefined> {
+  const { step, files, otherSteps, hasFault, context } = inquiry;
+  const setting = { uses, otherSteps: otherSteps.map(fileUsesOf), declared: step.applies?.path, hasFault };
+  const candidates = await candidatesAmong(files, setting, context);
+  const firstAmong = async (some: readonly Candidate[]): Promise<Found | undefined> => {
+    for (const file of some) {
+      const found = await examine(file, inquiry);
+      if (found) return found;
+    }
+    return undefined;
+  };
+  if (!step.applies) return (await pendingPatch(uses, inquiry)) ?? firstAmong(candidates);
+  const unsaved = await firstAmong(candidates.filter(({ isUnsaved }) => isUnsaved));
+  // The files that the author names are compared in both directions, whether or not they were edited.
+  const declared = unsaved ? undefined : await unappliedInSource(step.applies, context);
+  const file = declared && files.find(({ path }) => path === declared.file);
+  if (!file) return unsaved ?? firstAmong(candidates.filter(({ isEdited }) => isEdited));
+  const standings = await standingsOf(file, step.applies.namespace, inquiry.subjects, context);
+  return { file, text: declared.text, standings };
+}
+
+async function pendingPatch({ patchings }: FileUses, { files, context }: Inquiry): Promise<Found | undefined> {
+  for (const patching of patchings) {
+    const file = files.find(({ path, isEdited, isUnsaved }) => path === patching.path && isEdited && !isUnsaved);
+    if (file && (await isPatchPending(patching, file.text, context)))
+      return { file, standings: [], text: `${differsFromCluster(file.path)} Run ${asCommand(patching.words)}.` };
   }
   return undefined;
 }

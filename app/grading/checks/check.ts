@@ -19,6 +19,8 @@ export interface CheckContext {
   readonly signal: AbortSignal;
   /** The learner's folder. */
   readonly files?: string | undefined;
+  /** The editor's unsaved texts, by their paths in that folder. */
+  readonly drafts?: (() => ReadonlyMap<string, string>) | undefined;
   /** The node whose home directory takes the place of that folder. */
   readonly host?: string | undefined;
   /** The folder with the bundled kubectl. By default, that of a checkout. */

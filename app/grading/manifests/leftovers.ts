@@ -25,9 +25,10 @@ export async function leftovers(
   );
   if (candidates.length === 0) return [];
   const input = `${live.metadata.resourceVersion} ${JSON.stringify(object)}`;
-  const merged = await remembered(context, `merge ${file} ${keyOf(object)}`, input, () =>
-    mergedInto(live, object, context),
+  const answer = await remembered(context, `merge ${file} ${keyOf(object)}`, input, () =>
+    tryToMerge(live, object, context),
   );
+  const merged = 'stored' in answer ? answer.stored : undefined;
   return candidates.filter(({ path, inCluster }) => isKept(inCluster, valueAt(merged, path)));
 }
 
@@ -68,12 +69,12 @@ function withRetainedKeys(manifest: Definition['object']): Definition['object'] 
 const isKept = (before: unknown, after: unknown): boolean =>
   typeof before === 'object' ? after !== undefined : before === after;
 
-/** Only the server knows which lists are merged, and which are replaced as a whole. */
-async function mergedInto(
+/** A dry run of an apply that removes nothing. Only the server knows which lists are merged, and which are replaced. */
+export async function tryToMerge(
   live: KubeObject,
   object: Definition['object'],
   context: CheckContext,
-): Promise<KubeObject | undefined> {
+): ReturnType<typeof dryRun> {
   const { namespace = '', managedFields = [] } = live.metadata;
   const isServerSide = managedFields.some(({ manager, operation }) => manager === 'kubectl' && operation === 'Apply');
   const written = asWritten(object, live);
@@ -84,5 +85,5 @@ async function mergedInto(
     : patch('strategic-merge-patch+json', withRetainedKeys(written)));
   // A custom resource takes no strategic patch.
   if ('code' in answer && answer.code === 415) answer = await patch('merge-patch+json');
-  return 'stored' in answer ? answer.stored : undefined;
+  return answer;
 }

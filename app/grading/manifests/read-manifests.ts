@@ -118,7 +118,7 @@ function readFile(file: string, text: string): Reading {
   }
 }
 
-async function readKustomization(file: string, context: CheckContext): Promise<Kustomization> {
+export async function readKustomization(file: string, context: CheckContext): Promise<Kustomization> {
   const folder = posix.dirname(file);
   const refused = (reason: string, uses = [file]): Kustomization => ({
     file,

@@ -52,7 +52,13 @@ const OBJECTS = withIntegers({
   services: [object('web', { spec: { clusterIP: '10.0.0.1', ports: [{ port: 80, targetPort: 80 }] } })],
   secrets: [object('login', { data: { word: 'c2VjcmV0' } }, { annotations: { copy: 'c2VjcmV0' } })],
   configmaps: [object('settings', { data: { greting: 'hello' } })],
-  persistentvolumeclaims: [object('notes', { spec: { storageClassName: 'standart' }, status: { phase: 'Pending' } })],
+  persistentvolumeclaims: [
+    object(
+      'notes',
+      { spec: { storageClassName: 'standart' }, status: { phase: 'Pending' } },
+      { labels: { 'app.kubernetes.io/name': 'notes', 'statefulset.kubernetes.io/pod-name': 'notes-0' } },
+    ),
+  ],
   jobs: [object('once', {}, { annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{}' } })],
   poddisruptionbudgets: [object('any', { spec: { minAvailable: 2 } })],
   httproutes: [object('web', { status: { conditions: [{ type: 'Accepted', status: 'False', reason: 'NoParent' }] } })],
@@ -85,6 +91,10 @@ test.each([
   [
     ofWeb("labelled(d.spec.template, 'tier', '9')"),
     'The Pod template of Deployment `web` has only the labels `app=web` and `teir=front`.',
+  ],
+  [
+    "persistentvolumeclaims.exists(c, named(c, 'default', 'notes') && labelled(c, 'tier', '9'))",
+    'PersistentVolumeClaim `notes` has only the label `app.kubernetes.io/name=notes`, besides what Kubernetes sets.',
   ],
   [ofWeb("labelled(d.spec.template, 'app', '9')"), 'The Pod template of Deployment `web` has the label `app=web`.'],
   ["deployments.all(d, d.metadata.name != 'web' || d.spec.replicas == 9)", 'Deployment `web` has `replicas: 2`.'],

@@ -12,7 +12,9 @@ export const UNTOLD_KINDS = ['Event', 'Lease', 'EndpointSlice', 'ControllerRevis
 const UNTOLD_FIELD = /(^uid|ID|Time|At|Timestamp|[gG]eneration)$/;
 /** Of `metadata`, these are set by people. */
 const TOLD_METADATA = ['labels', 'annotations', 'finalizers'];
-const GENERATED_LABEL = /^(pod-template-hash|controller-revision-hash)$|kubernetes\.io\//;
+/** Controllers, the API server and the kubelet set these. Others with such a prefix, as `app.kubernetes.io/name`, are people's. */
+const GENERATED_LABEL =
+  /^(pod-template-(hash|generation)|controller-revision-hash|kubernetes\.io\/(metadata\.name|hostname|os|arch))$|^(apps|batch|statefulset|beta)\.kubernetes\.io\//;
 const CONTAINER_LISTS = ['containers', 'containerStatuses'];
 const MOST_LISTED = 4;
 
@@ -64,7 +66,8 @@ function labelsDetail(field: Field): string | undefined {
   const told = wanted.length > 0 ? wanted : labels.filter(([key]) => !GENERATED_LABEL.test(key));
   if (told.length === 0 || told.length > MOST_LISTED) return `${holder} lacks that label.`;
   const pairs = listed(told.map(([key, value]) => code(`${key}=${value}`)));
-  return `${holder} has ${wanted.length > 0 ? '' : 'only '}the label${told.length > 1 ? 's' : ''} ${pairs}.`;
+  const besides = wanted.length === 0 && told.length < labels.length ? ', besides what Kubernetes sets' : '';
+  return `${holder} has ${wanted.length > 0 ? '' : 'only '}the label${told.length > 1 ? 's' : ''} ${pairs}${besides}.`;
 }
 
 /** Keys are told, and of values only a ConfigMap's. */

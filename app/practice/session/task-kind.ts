@@ -7,6 +7,7 @@ import type { Handlers } from '../../contracts/ipc/host.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
 import type { TaskView } from '../../contracts/practice/index.ts';
 import { moveOver } from '../../workspaces/files.ts';
+import { draftsIn } from '../../workspaces/editor-session.ts';
 import type { WorkspaceStore } from '../../workspaces/store.ts';
 import { UndoCopy } from '../../workspaces/undo-copy.ts';
 import type { Activity, ListedWorkspace, WorkspaceDefinition, WorkspaceKind } from '../../workspaces/workspace-kind.ts';
@@ -137,11 +138,12 @@ export class TaskKind implements WorkspaceKind {
     const drawn = drawFromSource(withNodesOf(cluster, saved.source), saved.seed);
     if (!known) writeSession(file, saved);
     const { examConditions } = saved;
-    const { files } = store.folders(id);
+    const { files, root } = store.folders(id);
     const run = new TaskRun({
       drawn,
       cluster,
       files,
+      drafts: () => draftsIn(root),
       tools: this.#options.tools,
       examConditions,
       freshFiles: !known,

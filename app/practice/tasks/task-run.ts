@@ -48,6 +48,8 @@ export interface TaskRunOptions {
   readonly cluster: Cluster;
   /** The folder in which the learner works. */
   readonly files: string;
+  /** The editor's unsaved texts in that folder. */
+  readonly drafts?: CheckContext['drafts'];
   /** The folder with the bundled kubectl, which renders overlays. */
   readonly tools?: string | undefined;
   /** The learner works on the task's host instead, and its files are put there. */
@@ -82,14 +84,14 @@ export class TaskRun {
 
   constructor(options: TaskRunOptions) {
     const { drawn, files, freshFiles = false, notify } = options;
-    const { id, checks, capture } = drawn.task;
+    const { id, checks, capture, solve } = drawn.task;
     // A rule that cannot be checked is not reported as kept.
     const constraints = drawn.task.constraints.filter((one) => options.cluster.provider === 'sim' || !readsWrites(one));
     this.drawn = drawn;
     this.#options = options;
     folderWithin(path.dirname(files), path.basename(files));
     if (!options.examConditions) layOutTexts(drawn.task.files, files, freshFiles);
-    this.#goal = { id: GOAL_ID, checks, constraints, capture };
+    this.#goal = { id: GOAL_ID, checks, constraints, capture, solve };
     this.#scene = new Scene({ id, steps: [], faults: [] }, () => this.context(), notify);
     this.#grader = new Grader(this.#scene);
   }
@@ -152,6 +154,7 @@ export class TaskRun {
       folder,
       manifests,
       files: this.#options.files,
+      drafts: this.#options.drafts,
       host: this.host,
       tools: this.#options.tools,
       vars: namesOfNodes(cluster),

@@ -12,7 +12,7 @@ import { logDefect } from '../../shared/defect.ts';
 import type { AssistanceRules } from '../../workspaces/gate.ts';
 import type { OpenStep } from '../../workspaces/step-brief.ts';
 import type { Activity } from '../../workspaces/workspace-kind.ts';
-import { TaskRun } from '../tasks/task-run.ts';
+import { TaskRun, type TaskRunOptions } from '../tasks/task-run.ts';
 import { onLearnersChange } from './learners-change.ts';
 import { remarksOn } from './remarks.ts';
 import type { RepAttempt } from './rep-attempt.ts';
@@ -27,6 +27,7 @@ interface RepActivityOptions {
   readonly cluster: Cluster;
   /** Its `cwd` is the learner's folder. */
   readonly shell: ScriptShellOptions;
+  readonly drafts?: TaskRunOptions['drafts'];
   readonly clock: Clock;
   readonly notify: (notice: Notice) => void;
 }
@@ -46,10 +47,10 @@ export class RepActivity implements Activity {
   #changedAt: number | undefined;
 
   constructor(options: RepActivityOptions) {
-    const { attempt, cluster, shell, clock, notify } = options;
+    const { attempt, cluster, shell, drafts, clock, notify } = options;
     const { drawn } = attempt;
     this.#options = options;
-    this.#run = new TaskRun({ drawn, cluster, clock, notify, files: shell.cwd, tools: shell.folders.tools });
+    this.#run = new TaskRun({ drawn, cluster, clock, notify, drafts, files: shell.cwd, tools: shell.folders.tools });
     this.rules = repRules(attempt);
     // A round that fails, as while the learner goes back in time, is followed by the next.
     this.#loop = new CheckLoop(clock, async () => attempt.isWatched && this.#grade().catch(logDefect));

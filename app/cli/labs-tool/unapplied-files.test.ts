@@ -1,0 +1,206 @@
+// A file that is not applied is named in a step that does not ask for it, and no other file is.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { setDisposableTracker } from '../../base/lifecycle/index.ts';
+import { loadChapter } from '../../course/loader/loader.ts';
+import { Bench } from './bench.ts';
+import { toldInStep } from './feedback.ts';
+import { simulated } from './ground.ts';
+
+const APPLY = 'kubectl apply -f web.yaml';
+const manifest = (kind: string, name: string, rest: object, apiVersion = 'v1'): string =>
+  stringify({ apiVersion, kind, metadata: { name }, ...rest });
+const settings = (mode: string, name = 'web'): string => manifest('ConfigMap', name, { data: { mode } });
+const pod = (more: object = {}): string =>
+  manifest('Pod', 'web', { spec: { containers: [{ name: 'app', image: 'nginx:1.27', ...more }] } });
+const service = (port: number): string => manifest('Service', 'web', { spec: { ports: [{ port }] } });
+const IS_FAST = {
+  id: 'fast',
+  assert: { kind: 'ConfigMap', metadata: { name: 'web', namespace: 'default' }, data: { mode: 'fast' } },
+  failure_message: 'The mode decides.',
+};
+
+let bench: Bench;
+let chapters = 0;
+beforeAll(() => {
+  bench = new Bench({ tools: path.resolve('.cache/tools'), labCommand: '', runtime: '' }, simulated);
+  return bench.start();
+});
+// The tests share a bench.
+beforeEach(() => setDisposableTracker(undefined));
+afterAll(() => bench.dispose());
+
+function save(name: string, content: string | Buffer, folder = bench.files): void {
+  mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+  writeFileSync(path.join(folder, name), content);
+}
+
+/** A chapter whose step `do` has the check above, unless it brings its own. */
+async function open(step: object = {}, files: Record<string, string> = {}, more: object = {}, others: object[] = []) {
+  const folder = path.join(bench.folder, `00${++chapters}-files`);
+  const steps = [{ id: 'do', checks: [IS_FAST], ...step }, ...others] as { id: string }[];
+  const cards = steps.map(({ id }) => `:::task{step=${id}}\nDo it.\n:::\n`).join('\n');
+  const head = {
+    apiVersion: 'lab/v1alpha1',
+    kind: 'Chapter',
+    id: 'files',
+    title: 'Files',
+    minutes: 1,
+    difficulty: 'beginner',
+    steps,
+    ...more,
+  };
+  save('chapter.md', `---\n${stringify(head, { aliasDuplicateObjects: false })}---\n${cards}`, folder);
+  for (const [name, text] of Object.entries(files)) save(`files/${name}`, text, folder);
+  return bench.open(loadChapter(folder));
+}
+
+async function told(): Promise<string> {
+  await bench.run.check();
+  return (await toldInStep(bench, 'do')).flatMap(({ lines }) => lines).join('\n');
+}
+
+describe('a file that is not applied', { timeout: 60_000 }, () => {
+  test('is named with its command when it is new and when it is changed, in place of the old complaint', async () => {
+    await open();
+    save('my web.yaml', settings('slow'));
+    expect(await told()).toBe(
+      "`my web.yaml` defines ConfigMap `web`, and is not applied. Run `kubectl apply -f 'my web.yaml'`.",
+    );
+    await bench.play(["kubectl apply -f 'my web.yaml'"]);
+    expect(await told()).toMatch(/^In ConfigMap `web`, `mode` is `slow`\.\nTip: The mode decides\.$/);
+    save('my web.yaml', settings('fast'));
+    expect(await told()).toMatch(
+      /^`my web\.yaml` differs from the cluster.*`data\.mode: fast`.* Run `kubectl apply[^\n]*$/,
+    );
+
+    await bench.run.resetStep('do', () => Promise.resolve(0));
+    expect(await told()).toMatch(/^`my web\.yaml` defines.* Run `/);
+    await bench.restart();
+    expect(await told()).toMatch(/^`my web\.yaml` defines.* Run `/);
+  });
+
+  test.each(['apply', 'create', 'apply --server-side'])('is not named after %s, whatever follows', async (verb) => {
+    await open();
+    const secret = manifest('Secret', 'web', { stringData: { word: 'hush' } });
+    const documents = [settings('slow'), secret, pod({ resources: { requests: { cpu: 0.1 } } }), service(80)];
+    save('web.yaml', Buffer.from(`\uFEFF${documents.join('---\n').replaceAll('\n', '\r\n')}`, 'utf16le'));
+    expect(await told()).toContain(APPLY);
+    await bench.play([`kubectl ${verb} -f web.yaml`, 'kubectl get configmap web -o yaml > backup.yaml']);
+    expect(await told()).not.toContain('.yaml');
+    await bench.play([`kubectl patch configmap web -p '{"data":{"mode":"other"}}'`]);
+    expect(await told()).not.toContain('.yaml');
+
+    save('web.yaml', documents.join('---\n').replace('hush', 'private'));
+    expect(await told()).toMatch(/Secret `web` has another value for `data\.word`/);
+  });
+
+  test('is named if it is an edited export, until it replaces the object', async () => {
+    await open();
+    await bench.play([
+      'kubectl create configmap web --from-literal=mode=none',
+      `kubectl patch configmap web -p '{"data":{"mode":"slow"}}'`,
+      'kubectl get configmap web -o yaml > web.yaml',
+      { edit: 'web.yaml', replace: 'mode: slow', with: 'mode: quick' },
+    ]);
+    expect(await told()).toContain(APPLY);
+    await bench.play(['kubectl replace -f web.yaml']);
+    expect(await told()).not.toContain('web.yaml');
+  });
+
+  test('says that it is refused, and why', async () => {
+    await open({ solve: [APPLY] });
+    save('web.yaml', settings('fast').replace('metadata:', 'metadta:'));
+    expect(await told()).toMatch(/refused.*line \d/);
+    save('web.yaml', settings('fast').replace('\ndata:', '\ndta:'));
+    expect(await told()).toMatch(/^`web\.yaml` is not applied, .*refused.*unknown field "dta"/);
+    save('web.yaml', settings('fast').replace('  mode', '\tmode'));
+    expect(await told()).toMatch(/refused.*line \d/);
+    save('web.yaml', `${pod()}---\n${service(80)}`);
+    await bench.play([APPLY]);
+    save('web.yaml', `${pod({ args: ['a'] })}---\n${service(80)}`);
+    expect(await told()).toMatch(/refused.*Delete the Pod/);
+    save('web.yaml', `${pod()}---\n${service(81)}`);
+    expect(await told()).toMatch(/^`web\.yaml` differs.*port: 81/);
+  });
+
+  test('is named untouched only if it defines what the check misses', async () => {
+    await open({}, { 'web.yaml': settings('slow'), 'other.yaml': settings('slow', 'other') });
+    expect(await told()).toContain(`When the file is ready, run \`${APPLY}\`.`);
+    await bench.play(['kubectl create configmap web --from-literal=mode=none']);
+    save('other.yaml', `# Only a comment\n${settings('slow', 'other')}`);
+    expect(await told()).not.toContain('.yaml');
+  });
+
+  test("is not named if it is another step's, a leftover, or an earlier attempt", async () => {
+    const later = { id: 'later', needs: ['do'], checks: [IS_FAST], solve: ['kubectl apply -f later.yaml'] };
+    const first = { id: 'first', checks: [{ id: 'never', cel: 'false' }] };
+    const run = await open({ needs: ['first'] }, { 'later.yaml': settings('fast') }, {}, [first, later]);
+    save('left.yaml', service(80));
+    await run.skip('first');
+    expect(await told()).not.toContain('.yaml');
+    save('one.yaml', settings('one'));
+    save('two.yaml', settings('two'));
+    await bench.play(['kubectl apply -f two.yaml']);
+    expect(await told()).not.toContain('.yaml');
+  });
+
+  test('is not named if it is only to be written, or is input for Helm or Kustomize', async () => {
+    const isWritten = { id: 'written', file: { path: 'pod.yaml', cel: 'true' } };
+    await open({ checks: [IS_FAST, isWritten], solve: [{ write: 'for-pipeline.yaml', content: '' }] });
+    for (const name of ['pod.yaml', 'for-pipeline.yaml', 'chart/templates/pod.yaml', 'base/pod.yaml'])
+      save(name, pod());
+    save('chart/Chart.yaml', 'apiVersion: v2\nname: web\n');
+    save('base/kustomization.yaml', 'resources: [pod.yaml]\n');
+    for (const [index, text] of ['', '- a\n- ~\n', '&a [*a]', '{', '\0', '~\n---\n3\n'].entries())
+      save(`odd-${index}.yaml`, text);
+    expect(await told()).not.toContain('.yaml');
+    save('web.yaml', settings('fast'));
+    expect(await told()).toContain(APPLY);
+  });
+
+  test('is not named if its apply would undo a planned fault', async () => {
+    const target = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'db', namespace: 'default' } };
+    const setTo = (mode: string) => ({ patch: { ...target, data: { mode } } });
+    const faults = [{ id: 'off', inject: setTo('down'), revert: setTo('up') }];
+    const more = { faults, setup: [{ apply: 'files/db.yaml' }] };
+    await open({ faults: ['off'] }, { 'db.yaml': settings('up', 'db') }, more);
+    save('db.yaml', `${settings('up', 'db')}---\n${service(80)}`);
+    expect(await told()).not.toContain('.yaml');
+    save('web.yaml', settings('fast'));
+    expect(await told()).toContain(APPLY);
+  });
+
+  test('gets the command of an overlay or a patch, where the step uses one', async () => {
+    const patch = 'kubectl patch configmap web --patch-file mode.yaml';
+    const files = { 'prod/kustomization.yaml': 'resources: [web.yaml]\n', 'prod/web.yaml': settings('slow') };
+    await open({ solve: ['kubectl apply -k prod', patch] }, files);
+    await bench.play(['kubectl apply -k prod']);
+    expect(await told()).not.toContain('kubectl');
+    save('prod/web.yaml', settings('quick'));
+    expect(await told()).toContain('Run `kubectl apply -k prod`.');
+    await bench.play(['kubectl apply -k prod']);
+    save('mode.yaml', 'data: { mode: other }\n');
+    expect(await told()).toContain(`Run \`${patch}\`.`);
+    await bench.play([patch]);
+    expect(await told()).not.toContain('kubectl');
+  });
+
+  test("is named while the editor's text is not saved", async () => {
+    const run = await open({ solve: [{ write: 'Dockerfile', content: '' }] });
+    const toldWith = async (name: string, text: string): Promise<string | undefined> => {
+      await run.grader.gradeWork(run.step('do'), { ...run.context(), drafts: () => new Map([[name, text]]) });
+      return run.grader.resultsOf(run.step('do')).get('fast')?.unapplied;
+    };
+    save('web.yaml', settings('slow'));
+    await bench.play([APPLY]);
+    expect(await toldWith('web.yaml', settings('fast'))).toBe(
+      `**\`web.yaml\` has unsaved changes.** Save it, and then run \`${APPLY}\`.`,
+    );
+    expect(await toldWith('web.yaml', settings('slow'))).toBeUndefined();
+    expect(await toldWith('notes.txt', 'a note')).toBeUndefined();
+    expect(await toldWith('Dockerfile', 'FROM nginx')).toMatch(/^\*\*`Dockerfile` has unsaved changes\.\*\* Commands/);
+  });
+});
