@@ -2,6 +2,7 @@ import path from 'node:path';
 import { findKind } from './command.ts';
 import { environmentFor, findEngine, identify, type Engine } from './engine.ts';
 import { findProgram, type ProgramSearch } from './find-program.ts';
+import { proxiesForNodes } from './node-proxy.ts';
 import { KindProvider } from './provider.ts';
 import { KIND_NODE_IMAGE } from '../contracts/kubernetes.ts';
 
@@ -30,6 +31,7 @@ export async function findKindTools(
     folder: path.join(folders.data, 'kind'),
     bundle: path.join(folders.data, 'images'),
     environment: environmentFor(engine, environment, platform),
+    nodeProxies: proxiesForNodes(environment, { platform, socketPath: engine.socketPath }),
   });
   return { engine, kind, provider };
 }

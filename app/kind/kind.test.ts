@@ -50,6 +50,12 @@ it('finds nothing where all is well', async () => expect(await look({})).toEqual
 
 it.each<[string, Partial<PreflightOptions>, string[], RegExp]>([
   ['no kind', { kind: undefined }, ['stop no-kind'], /PATH/],
+  [
+    'a proxy on localhost',
+    { environment: { PATH: '/usr/bin', https_proxy: 'localhost:3128' } },
+    ['warn local-proxy'],
+    /set https_proxy/,
+  ],
   ['no kind on a Mac', { kind: undefined, platform: 'darwin' }, ['stop no-kind'], /brew/],
   ['no kind on Windows', { kind: undefined, platform: 'win32' }, ['stop no-kind'], /winget/],
   ['no engine', { engine: undefined }, ['stop no-engine'], /apt-get install docker\.io/],

@@ -2,6 +2,7 @@ import type Docker from 'dockerode';
 import { statfsSync } from 'node:fs';
 import { environmentFor, isPodmanInfo, type Engine } from './engine.ts';
 import { findProgram, type ProgramSearch } from './find-program.ts';
+import { proxiesForNodes } from './node-proxy.ts';
 
 /** Something that stands in the way of a kind cluster, or may. */
 export interface Finding {
@@ -16,6 +17,7 @@ export interface Finding {
     | 'disk'
     | 'cgroup'
     | 'no-engine-command'
+    | 'local-proxy'
     | 'no-kind';
   /** `stop`: a cluster cannot be made. `warn`: it may fail or be slow. */
   readonly severity: 'stop' | 'warn';
@@ -71,7 +73,7 @@ export async function preflight(options: PreflightOptions): Promise<Finding[]> {
             ? 'Install it: `winget install Kubernetes.kind`.'
             : 'Download it from kind.sigs.k8s.io into a folder on your PATH.',
     });
-  findings.push(...(await engineFindings(options)), ...commandFindings(options));
+  findings.push(...(await engineFindings(options)), ...commandFindings(options), ...proxyFindings(options));
   return findings;
 }
 
@@ -89,6 +91,21 @@ function commandFindings(options: PreflightOptions): Finding[] {
       severity: 'stop',
       problem: `kind needs the ${commands[0]} command, which is not on PATH.`,
       remedy: `Install it or add its folder to PATH. When \`${commands[0]} version\` works in a new terminal, restart Orrery.`,
+    },
+  ];
+}
+
+function proxyFindings({ engine, environment, platform }: PreflightOptions): Finding[] {
+  if (!engine || engine.isRemote) return [];
+  const proxies = proxiesForNodes(environment, { platform, socketPath: engine.socketPath });
+  const leftOut = Object.keys(proxies).find((name) => proxies[name] === undefined);
+  if (!leftOut) return [];
+  return [
+    {
+      id: 'local-proxy',
+      severity: 'warn',
+      problem: `${leftOut} names a proxy on localhost, which kind's nodes cannot reach, so a new cluster gets no proxy. Orrery loads the chapters' images onto the nodes itself.`,
+      remedy: `If other images need the proxy, let it listen on an address that containers can reach, set ${leftOut} to that address and restart Orrery.`,
     },
   ];
 }

@@ -68,6 +68,8 @@ export interface KindProviderOptions {
   /** Private: logs and kubeconfigs, a file a cluster. */
   readonly folder: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** Replaces variables of `environment` for the kind command, which hands them to the nodes. */
+  readonly nodeProxies?: Readonly<Record<string, string | undefined>>;
   /** A folder with an offline bundle: archives of images. It need not exist. */
   readonly bundle?: string;
 }
@@ -453,7 +455,8 @@ export class KindProvider {
     const environment = { ...this.#options.environment, KUBECONFIG: undefined } as NodeJS.ProcessEnv;
     try {
       const program = await kindProgram(this.#options, isCreation, { ...rest, environment });
-      return { program, ...(await runCommand(program, args, { ...rest, input, environment })) };
+      const forKind = { ...environment, ...this.#options.nodeProxies };
+      return { program, ...(await runCommand(program, args, { ...rest, input, environment: forKind })) };
     } catch (error) {
       throw new OrreryError('no-kind', `${this.#options.kind} could not be started: ${(error as Error).message}`, {
         remedy: 'Install kind, or put it beside kubectl.',
