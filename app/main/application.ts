@@ -28,6 +28,7 @@ import { UnsavedWork } from './quit/unsaved-work.ts';
 import { runSelfTest } from './self-test/from-help.ts';
 import { beginSelfTest, reportSelfTest } from './self-test/tested-app.ts';
 import { SettingsFile } from './settings/settings.ts';
+import { askLoginShell, lacksLoginVariables } from './start/login-environment.ts';
 import { FALLBACK_ELECTRON_NOTICE } from './start/runtime-notice.ts';
 import { updatesOf } from './updates/wiring.ts';
 import { choosePath } from './window/choose-path.ts';
@@ -73,6 +74,7 @@ export class Application {
   #openRequest: string | undefined;
   #fileToSave: string | undefined;
   #windowListens = false;
+  #awaitsLoginShell = lacksLoginVariables(process.platform, process.env);
   stopped = false;
 
   constructor(root: string, development?: Development) {
@@ -95,6 +97,7 @@ export class Application {
       clock: this.#clock,
       isDebugged,
       config: { ...configs.cluster, watchesChapters: isDebugged },
+      awaitsVariables: () => this.#awaitsLoginShell,
       fork: fork('cluster', 'cluster-host.cjs', 'Orrery cluster'),
       afterRestart: 'Your cluster, files and progress are kept.',
     });
@@ -132,6 +135,7 @@ export class Application {
     }
     this.#life.add(this.#terminal.onDidChange(() => this.#unsaved.forgetTerminals()));
     this.#cluster.start();
+    if (this.#awaitsLoginShell) this.#adoptLoginVariables();
     if (process.env['ORRERY_FALLBACK_ELECTRON']) this.#notify(FALLBACK_ELECTRON_NOTICE);
     watchScreenReader(app, (isOn) => this.#push('app:screen-reader', isOn));
     serveWindow(ORIGIN, (channel, payload) => this.#handle(channel, payload));
@@ -175,6 +179,19 @@ export class Application {
     this.stopped = true;
     await Promise.all([this.#cluster.stop(), this.#terminal.stop()]);
     this.#life.dispose();
+  }
+
+  #adoptLoginVariables(): void {
+    void askLoginShell(this.#clock, {
+      onVariables: (variables) => {
+        this.#awaitsLoginShell = false;
+        // For a host that starts later.
+        Object.assign(process.env, variables);
+        for (const supervisor of [this.#cluster, this.#terminal]) supervisor.setVariables(variables);
+      },
+      onNotice: (notice) => this.#notify(notice),
+      onWithdrawn: (id) => this.#forward({ type: 'push', channel: 'notice:withdrawn', value: id }),
+    });
   }
 
   async #handle(channel: RequestChannel, payload: unknown): Promise<Answer<unknown>> {

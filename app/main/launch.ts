@@ -4,7 +4,6 @@ import { app, BrowserWindow, dialog } from 'electron';
 import { Application, type Development } from './application.ts';
 import { logFailures } from './log/app-log.ts';
 import { dataFolderProblem } from './start/data-folder.ts';
-import { loginEnvironment } from './start/login-environment.ts';
 import { openArgument } from './start/open-argument.ts';
 import { runSubcommand } from './start/subcommand.ts';
 import { saveStart } from './start/switches.ts';
@@ -42,8 +41,7 @@ export function launch(development?: Development): void {
       event.preventDefault();
       void application.stop().finally(() => app.quit());
     });
-    void Promise.all([loginEnvironment(process.platform, process.env), app.whenReady()]).then(([variables]) => {
-      Object.assign(process.env, variables);
+    void app.whenReady().then(() => {
       application.start();
       app.on('activate', () => BrowserWindow.getAllWindows().length === 0 && application.openWindow());
     });

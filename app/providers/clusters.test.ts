@@ -99,3 +99,23 @@ it('stays where it is when another cluster does not answer', async () => {
   await expect(clusters.view('kind/none')).rejects.toMatchObject({ code: 'no-engine' });
   expect((await clusters.list()).viewed).toBe('sim');
 });
+
+it('lists the contexts of a KUBECONFIG that the login shell tells late', async () => {
+  const environment: Record<string, string> = { DOCKER_HOST: `unix://${folder}/no-docker.sock`, HOME: folder };
+  let onKnown = (): void => {};
+  const late = new Clusters({
+    workspaces: { use: async () => {}, whyNotOn: () => undefined },
+    shown: () => undefined,
+    folders: { data: folder, tools: folder },
+    platform: 'linux',
+    clock,
+    environment,
+    variablesKnown: new Promise((resolve) => (onKnown = resolve)),
+    push: () => {},
+  });
+  const listed = late.list();
+  await clusters.list();
+  environment['KUBECONFIG'] = path.join(folder, 'user-gone');
+  onKnown();
+  expect((await listed).entries.map(({ id }) => id)).toEqual(['sim', 'context/gone']);
+});

@@ -42,6 +42,8 @@ export interface ClustersOptions {
   readonly shown: () => ClusterSnapshot | undefined;
   readonly folders: { readonly data: string; readonly tools: string };
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** Until it resolves, `environment` may lack the user's PATH and KUBECONFIG. */
+  readonly variablesKnown?: Promise<void> | undefined;
   readonly platform: string;
   readonly clock: Clock;
   readonly push: Push;
@@ -308,6 +310,7 @@ export class Clusters {
 
   async #open(id: ClusterId, mayChange: boolean, prompter: Prompter): Promise<Cluster> {
     const { folders, environment, clock, platform } = this.#options;
+    await this.#options.variablesKnown;
     const name = nameOf(id);
     if (id.startsWith('kind/')) {
       const { KindCluster } = await import('../kind/kind-cluster.ts');
@@ -329,6 +332,7 @@ export class Clusters {
   }
 
   async #contextEntries(): Promise<{ entries: ClusterEntry[]; problem?: string }> {
+    await this.#options.variablesKnown;
     try {
       const { listContexts, readKubeconfig } = await import('../contexts/kubeconfig.ts');
       return {
@@ -380,6 +384,7 @@ export class Clusters {
   }
 
   async #tools(): Promise<KindTools> {
+    await this.#options.variablesKnown;
     const { findKindTools } = await import('../kind/find-provider.ts');
     return findKindTools(this.#options.folders, this.#options);
   }

@@ -56,6 +56,8 @@ export interface ClusterHostConfig {
   readonly launch: string;
   /** Reloads a built-in chapter when it is saved. */
   readonly watchesChapters?: boolean;
+  /** Resolves when the environment has the variables of the user's login shell. */
+  readonly variablesKnown?: Promise<void>;
 }
 
 /** What the tests replace, because they start many hosts in one process. */
@@ -138,6 +140,7 @@ export async function startClusterHost(
     shown: () => workspaces.session?.connection?.map.snapshot(),
     folders,
     environment,
+    variablesKnown: config.variablesKnown,
     platform,
     clock,
     push,
@@ -213,4 +216,9 @@ function chaptersOfBuild(): ReadChapters {
 }
 
 const port = (process as unknown as { parentPort?: HostPort }).parentPort;
-if (port) serve<ClusterHostConfig>(port, startClusterHost, (code) => process.exit(code));
+if (port)
+  serve<ClusterHostConfig>(
+    port,
+    (config, push, variablesKnown) => startClusterHost({ ...config, variablesKnown }, push),
+    (code) => process.exit(code),
+  );

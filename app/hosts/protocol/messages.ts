@@ -2,7 +2,9 @@ import type { Answer, PushChannel, Pushes, RequestChannel } from '../../contract
 
 /** From the main process to a utility process. */
 export type ToHost =
-  | { readonly type: 'start'; readonly config: unknown }
+  /** `awaitsVariables`: the user's login shell has not answered yet, and a `variables` message will follow. */
+  | { readonly type: 'start'; readonly config: unknown; readonly awaitsVariables?: boolean | undefined }
+  | { readonly type: 'variables'; readonly variables: Readonly<Record<string, string | undefined>> }
   | { readonly type: 'request'; readonly id: number; readonly channel: RequestChannel; readonly payload: unknown }
   | { readonly type: 'ping'; readonly id: number }
   | { readonly type: 'stop' };

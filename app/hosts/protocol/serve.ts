@@ -17,14 +17,18 @@ export interface Served {
 /**
  * The utility process's side of the wire. Requests that arrive while it is still starting wait; errors travel as data;
  * pings are answered at once, so that a blocked event loop shows.
+ *
+ * @param start its `variablesKnown` resolves when `process.env` has what the user's login shell exports
  */
 export function serve<Config>(
   port: HostPort,
-  start: (config: Config, push: Push) => Promise<Served> | Served,
+  start: (config: Config, push: Push, variablesKnown: Promise<void>) => Promise<Served> | Served,
   exit: (code: number) => void,
 ): void {
   logUnhandled(stderrLog);
   let served: Promise<Served> | undefined;
+  let onVariables: () => void;
+  const variablesKnown = new Promise<void>((resolve) => (onVariables = resolve));
   const push: Push = (channel, value) =>
     port.postMessage({ type: 'push', channel, value } as Parameters<HostPort['postMessage']>[0]);
   // After an uncaught exception, the supervisor tells of the restart.
@@ -43,13 +47,17 @@ export function serve<Config>(
   port.on('message', ({ data }) => {
     if (data.type === 'ping') port.postMessage({ type: 'pong', id: data.id });
     else if (data.type === 'request') void answer(data);
-    else if (data.type === 'stop')
+    else if (data.type === 'variables') {
+      Object.assign(process.env, data.variables);
+      onVariables();
+    } else if (data.type === 'stop')
       void Promise.resolve(served)
         .then((one) => one?.dispose())
         .catch(logDefect)
         .finally(() => exit(0));
     else {
-      served = (async () => start(data.config as Config, push))();
+      if (!data.awaitsVariables) onVariables();
+      served = (async () => start(data.config as Config, push, variablesKnown))();
       served.then(
         () => port.postMessage({ type: 'started' }),
         (error: unknown) => push('notice', cannotStart(error)),

@@ -19,6 +19,8 @@ export interface SupervisorOptions {
   /** What a restart means for the learner, a sentence. */
   readonly afterRestart: string;
   readonly config: unknown;
+  /** Whether a process that starts now will get `setVariables` later. */
+  readonly awaitsVariables?: () => boolean;
   readonly fork: () => HostProcess;
   readonly clock: Clock;
   /** A process that rests at a breakpoint must not be taken for one that hangs. */
@@ -91,8 +93,17 @@ export class Supervisor implements Disposable {
     process.onExit((code) => {
       if (this.#process === process) this.#ended(code);
     });
-    process.postMessage({ type: 'start', config: this.#options.config });
+    process.postMessage({
+      type: 'start',
+      config: this.#options.config,
+      awaitsVariables: this.#options.awaitsVariables?.(),
+    });
     if (!this.#options.isDebugged) this.#beat(process);
+  }
+
+  /** Adds to the environment of the process that runs now. */
+  setVariables(variables: Readonly<Record<string, string | undefined>>): void {
+    this.#process?.postMessage({ type: 'variables', variables });
   }
 
   /** At the user's request: ends a process that hangs, or starts one that was given up. */
