@@ -84,6 +84,8 @@ mac:
   extraResources: *notices # codesign refuses loose files in Contents/, where extraFiles go
   category: public.app-category.education
   minimumSystemVersion: '13.0' # Electron 44 and later
+  extendInfo:
+    NSLocalNetworkUsageDescription: Orrery connects to a Kubernetes cluster on your local network when you choose its context.
   hardenedRuntime: true
   gatekeeperAssess: false
   entitlements: build/resources/entitlements.plist

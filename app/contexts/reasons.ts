@@ -32,8 +32,25 @@ const CODES: Readonly<Record<string, Reason>> = {
   ERR_TLS_CERT_ALTNAME_INVALID: ['its certificate is for another name', 'Check the server in the kubeconfig.'],
 };
 
+/** How a connection fails after the user has refused that permission, which macOS has had since version 15. */
+const REFUSED_LOCAL_NETWORK = new Set(['EHOSTUNREACH', 'ENETUNREACH', 'ENOTFOUND', 'ETIMEDOUT']);
+const ALLOW_LOCAL_NETWORK =
+  'If the cluster is on your local network, allow Orrery in System Settings → Privacy & Security → Local Network.';
+
+function reasonOfCode(code: string, platform: string): Reason | undefined {
+  const reason = CODES[code];
+  if (!reason || platform !== 'darwin' || !REFUSED_LOCAL_NETWORK.has(code)) return reason;
+  const [why, remedy] = reason;
+  return [why, `${remedy} ${ALLOW_LOCAL_NETWORK}`];
+}
+
 /** Why a cluster cannot be reached, so that a person knows what to do. */
-export function plainly(error: unknown, name: string, server: string): OrreryError {
+export function plainly(
+  error: unknown,
+  name: string,
+  server: string,
+  platform: string = process.platform,
+): OrreryError {
   if (error instanceof OrreryError && !error.code.startsWith('http-')) return error;
   const { code = '', path } = (error ?? {}) as NodeJS.ErrnoException;
   if (code === 'http-401')
@@ -48,7 +65,7 @@ export function plainly(error: unknown, name: string, server: string): OrreryErr
     });
   const missingFile: Reason = [`the file ${path} is missing`, 'Restore it, or fetch a fresh kubeconfig.'];
   const unknown: Reason = [error instanceof Error ? error.message : String(error), 'Does kubectl reach it?'];
-  return unreachable(name, server, code === 'ENOENT' ? missingFile : (CODES[code] ?? unknown), error);
+  return unreachable(name, server, code === 'ENOENT' ? missingFile : (reasonOfCode(code, platform) ?? unknown), error);
 }
 
 export function unreachable(name: string, server: string, [why, remedy]: Reason, cause?: unknown): OrreryError {
