@@ -47,6 +47,9 @@ function withFallback(first: Pty, spawnFallback: (size: Size | undefined) => Pty
     current.onExit(onExit);
   });
   return {
+    get pid() {
+      return current.pid;
+    },
     onData: (listener) => (onData = listener),
     onExit: (listener) => (onExit = listener),
     write: (data) => current.write(data),

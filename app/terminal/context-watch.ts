@@ -23,12 +23,19 @@ export class ContextWatch {
     const current = config['current-context'];
     const lab = this.#labContexts.get(file) ?? current;
     this.#labContexts.set(file, lab);
-    const serverOf = (context: string): string | undefined => {
-      const cluster = config.contexts.find(({ name }) => name === context)?.context.cluster;
-      return config.clusters.find(({ name }) => name === cluster)?.cluster.server;
-    };
-    return serverOf(current) === serverOf(lab) ? undefined : { current, lab };
+    return serverIn(config, current) === serverIn(config, lab) ? undefined : { current, lab };
   }
+}
+
+/** Of a context in a kubeconfig file, by default the current one. */
+export function serverOf(file: string, context?: string): string | undefined {
+  const config = readKubeconfig(file);
+  return config && serverIn(config, context ?? config['current-context']);
+}
+
+function serverIn(config: z.infer<typeof kubeconfigSchema>, context: string): string | undefined {
+  const cluster = config.contexts.find(({ name }) => name === context)?.context.cluster;
+  return config.clusters.find(({ name }) => name === cluster)?.cluster.server;
 }
 
 /** A missing or broken file reaches no cluster, and kubectl says so itself. */

@@ -73,7 +73,26 @@ test('nothing of an AppImage reaches the learner’s own programs', () => {
   expect(environment).toMatchObject({
     HOME: '/home/you',
     PATH: '/data/shell/bin:/usr/bin',
-    XDG_DATA_DIRS: '/usr/share/',
+    XDG_DATA_DIRS: '/data/shell/share:/usr/share/',
   });
   expect(Object.keys(environment).filter((name) => /^(APP|LD_)/.test(name))).toEqual([]);
+});
+
+test('Windows PowerShell gets no module folder of PowerShell 7', () => {
+  const kept = ['D:\\Modules', 'C:\\Program Files\\WindowsPowerShell\\Modules'];
+  const PSModulePath = [
+    'C:\\Users\\you\\Documents\\PowerShell\\Modules',
+    'c:\\program files\\powershell\\7\\Modules',
+    'c:\\program files\\windowsapps\\microsoft.powershell_7.5.0.0_x64__8wekyb3d8bbwe\\Modules',
+    ...kept,
+  ].join(';');
+  const pathOf = (name: 'pwsh' | 'powershell') =>
+    launchShell({ ...windows, shell: { name, file: '' }, environment: { PSModulePath } }).environment['PSMODULEPATH'];
+  expect(pathOf('powershell')).toBe(kept.join(';'));
+  expect(pathOf('pwsh')).toBe(PSModulePath);
+});
+
+test('the tmux or screen that started Orrery is unknown to its shells', () => {
+  const { environment } = launchShell({ ...linux, environment: { TMUX: '/tmp/tmux-1/default,1,0', STY: '1.main' } });
+  expect(Object.keys(environment).filter((name) => /^(TMUX|STY)$/.test(name))).toEqual([]);
 });

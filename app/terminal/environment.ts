@@ -2,7 +2,7 @@ import path from 'node:path';
 import { withUsersNodeOptions } from '../base/programs/node-options.ts';
 import type { Access } from '../cluster/access.ts';
 import type { ShellName } from '../contracts/ipc/index.ts';
-import { GUARDED_VARIABLES } from './integration/guarded.ts';
+import { BASH_HOOK, DEFAULT_DATA_FOLDERS, FISH_DATA_FOLDER, GUARDED_VARIABLES } from './integration/guarded.ts';
 import { outsideAppImage } from './outside.ts';
 import type { Environment, Shell } from './shell.ts';
 
@@ -38,12 +38,14 @@ export interface LaunchOptions {
   readonly editorSocket?: string;
   /** Where tmux and screen keep their sockets. */
   readonly multiplexerFolder?: string | undefined;
+  /** Where each guarded shell reports its prompt. */
+  readonly reportsFolder?: string | undefined;
   readonly skipStartupFiles?: boolean;
 }
 
-/** Never handed to the learner's shell: they would reach other clusters, or belong to Electron. */
+/** Never handed to the learner's shell: they would reach other clusters or the user's own tmux, or belong to Electron. */
 const DROPPED = new RegExp(
-  `^((${GUARDED_VARIABLES.join('|')})$|BASH_FUNC_(kubectl|k|helm|lab)\\W|ELECTRON_|ORRERY_|CHROME_|npm_)`,
+  `^((${GUARDED_VARIABLES.join('|')}|TMUX|TMUX_PANE|STY)$|BASH_FUNC_(kubectl|k|helm|lab)\\W|ELECTRON_|ORRERY_|CHROME_|npm_)`,
   'i',
 );
 
@@ -172,13 +174,18 @@ function environmentFor(options: LaunchOptions): Record<string, string> {
     ORRERY_NONCE: options.nonce,
     ORRERY_SKIP_STARTUP: options.skipStartupFiles ? '1' : undefined,
     ORRERY_USER_ZDOTDIR: inherited['ORRERY_USER_ZDOTDIR'] ?? inherited['ZDOTDIR'] ?? '',
+    ORRERY_ZDOTDIR: join(shellFiles, 'zsh'),
+    ORRERY_REPORTS: options.reportsFolder,
     ZDOTDIR: join(shellFiles, 'zsh'),
+    PROMPT_COMMAND: BASH_HOOK,
+    XDG_DATA_DIRS: `${shellFiles}/${FISH_DATA_FOLDER}:${inherited['XDG_DATA_DIRS'] || DEFAULT_DATA_FOLDERS}`,
     TERM: 'xterm-256color',
     COLORTERM: 'truecolor',
     TERM_PROGRAM: 'Orrery',
     BASH_SILENCE_DEPRECATION_WARNING: '1',
     POWERSHELL_UPDATECHECK: 'Off',
     ...(shell.name === 'sh' && { ENV: join(shellFiles, 'shrc') }),
+    ...(shell.name === 'powershell' && { PSMODULEPATH: withoutPowerShell7(inherited['PSMODULEPATH']) }),
     ...(isWindows && {
       ORRERY_RUNTIME: folders.runtime,
       ORRERY_LAB_COMMAND: folders.labCommand,
@@ -189,6 +196,14 @@ function environmentFor(options: LaunchOptions): Record<string, string> {
     }),
   };
   return Object.fromEntries(Object.entries(all).filter((entry): entry is [string, string] => entry[1] !== undefined));
+}
+
+/** PowerShell 7 puts its own folders first, and Windows PowerShell cannot run the modules in them. */
+function withoutPowerShell7(modulePath = ''): string | undefined {
+  const isOfVersion7 = (folder: string): boolean =>
+    /\\(PowerShell(\\\d[^\\]*)?|Microsoft\.PowerShell(Preview)?_[^\\]*)\\Modules\\?$/i.test(folder);
+  const folders = modulePath.split(';').filter((folder) => !isOfVersion7(folder));
+  return folders.join(';') || undefined;
 }
 
 /** The terminal always speaks UTF-8. Older macOS has no C.UTF-8. */

@@ -3,6 +3,7 @@ import headless, { type IMarker, type Terminal } from '@xterm/headless';
 import { trimBlanks } from '../base/text/trim-blanks.ts';
 import { TERMINAL_SCROLLBACK, type GutterMark, type ShellStatus } from '../contracts/ipc/index.ts';
 import { latestNodeCommand, OPENS_NODE_SHELL, type NodeCommand } from './node-commands.ts';
+import { StorableLines, type RestoredLines } from './storable-lines.ts';
 
 export interface ScreenListener {
   onStatus(): void;
@@ -40,18 +41,25 @@ export class Screen {
   readonly #serializer = new SerializeAddon();
   readonly #listener: ScreenListener;
   readonly #exitCodes = new Map<IMarker, number>();
+  readonly #storable: StorableLines;
   #status: ShellStatus = { phase: 'starting' };
   #promptStart: IMarker | undefined;
   #inputStart: IMarker | undefined;
   #outputStart: IMarker | undefined;
   #inputColumn = 0;
   #commandLine: string | undefined;
+  #runningCommand: string | undefined;
   /** During a login: the node, then the others that ssh reaches from it. */
   #machines: readonly string[] = [];
   /** Set while a node's shell is open: what was last reported of it. */
   #nodeReport: string | undefined;
 
-  constructor(size: { columns: number; rows: number }, nonce: string, listener: ScreenListener) {
+  constructor(
+    size: { columns: number; rows: number },
+    nonce: string,
+    listener: ScreenListener,
+    restored: RestoredLines = { storable: '', hasPrivateLines: false },
+  ) {
     this.#listener = listener;
     this.#terminal = new headless.Terminal({
       cols: size.columns,
@@ -61,6 +69,7 @@ export class Screen {
       logLevel: 'off',
     });
     this.#terminal.loadAddon(this.#serializer);
+    this.#storable = new StorableLines(this.#terminal, (start, end) => this.#serializeLines(start, end), restored);
     this.#terminal.buffer.onBufferChange(({ type }) => {
       this.#status = { ...this.#status, isFullScreen: type === 'alternate' };
       listener.onStatus();
@@ -74,6 +83,22 @@ export class Screen {
 
   get status(): ShellStatus {
     return this.#status;
+  }
+
+  /** From its start until the next prompt. */
+  get runningCommand(): string | undefined {
+    return this.#runningCommand;
+  }
+
+  get isCursorBehindText(): boolean {
+    return this.#terminal.buffer.active.cursorX > 0;
+  }
+
+  /** The lines of a private command, and of a private prompt, are not stored. A command never stops being private. */
+  setPrivate(isPrivate: boolean): void {
+    const promptLine = this.#promptStart?.isDisposed === false ? this.#promptStart.line : undefined;
+    if (isPrivate) this.#storable.pause(promptLine);
+    else if (this.#status.phase === 'prompt' && promptLine !== undefined) this.#storable.resume(promptLine);
   }
 
   write(data: string, onParsed: () => void): void {
@@ -99,16 +124,20 @@ export class Screen {
   }
 
   /** Text and colours only, without the waiting prompt: a new shell continues below it. */
-  scrollback(): string {
+  scrollback(): { readonly storable: string; readonly whole?: string } {
     const { baseY, cursorY } = this.#terminal.buffer.normal;
     const promptLine = this.#status.phase === 'prompt' ? (this.#promptStart?.line ?? -1) : -1;
     const end = promptLine >= 0 ? promptLine - 1 : baseY + cursorY;
-    if (end < 0) return '';
-    return this.#serializer.serialize({ range: { start: 0, end }, excludeModes: true, excludeAltBuffer: true });
+    const storable = this.#storable.upTo(end);
+    return this.#storable.leavesLinesOut && end >= 0 ? { storable, whole: this.#serializeLines(0, end) } : { storable };
   }
 
   dispose(): void {
     this.#terminal.dispose();
+  }
+
+  #serializeLines(start: number, end: number): string {
+    return this.#serializer.serialize({ range: { start, end }, excludeModes: true, excludeAltBuffer: true });
   }
 
   #onMark(kind: string | undefined, value: string): void {
@@ -132,15 +161,16 @@ export class Screen {
     this.#inputStart?.dispose();
     this.#inputStart = this.#terminal.registerMarker();
     this.#inputColumn = this.#terminal.buffer.active.cursorX;
-    this.#commandLine = undefined;
+    this.#commandLine = this.#runningCommand = undefined;
     this.#setPhase('prompt');
   }
 
   #startCommand(): void {
     this.#outputStart?.dispose();
     this.#outputStart = this.#terminal.registerMarker();
-    this.#setPhase('running');
     const commandLine = trimBlanks(this.#commandLine ?? this.#typedText());
+    this.#runningCommand = commandLine;
+    this.#setPhase('running');
     if (OPENS_NODE_SHELL.test(commandLine)) this.#nodeReport = '';
     this.#listener.onCommandStart(commandLine);
   }

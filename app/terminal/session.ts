@@ -4,7 +4,7 @@ import type { Disposable } from '../base/lifecycle/index.ts';
 import type { Screen } from './screen.ts';
 
 /** What a session uses of node-pty's terminal. Each event has one listener. */
-export interface Pty extends Pick<IPty, 'write' | 'resize' | 'pause' | 'resume' | 'kill'> {
+export interface Pty extends Pick<IPty, 'pid' | 'write' | 'resize' | 'pause' | 'resume' | 'kill'> {
   readonly onData: (listener: (data: string) => void) => unknown;
   readonly onExit: (listener: (exit: { exitCode?: number }) => void) => unknown;
 }

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
-import * as z from 'zod';
 import type { Clock } from '../base/clock/index.ts';
 import { OrreryError } from '../base/errors/index.ts';
 import { followDataFolder, toStoredPath } from '../base/files/moved-data.ts';
@@ -13,12 +12,15 @@ import { terminalId } from '../shared/terminal-id.ts';
 import { ContextWatch } from './context-watch.ts';
 import { onBundledConpty } from './conpty.ts';
 import { launchAt, launchShell, type Launch, type TerminalFolders } from './environment.ts';
-import { installedMultiplexers, MultiplexerFolder } from './multiplexers.ts';
-import { SavedState } from './saved-state.ts';
+import { MultiplexerFolder } from './multiplexers.ts';
+import { installedNestingPrograms } from './nested-shells.ts';
+import { mayReachOwnCluster } from './own-cluster.ts';
+import { SavedScreens } from './saved-screens.ts';
 import { Screen, type ScreenListener } from './screen.ts';
 import { TerminalSession, type Spawn, type TerminalOutput } from './session.ts';
 import { shellFiles, writeShellFiles } from './shell-files.ts';
 import { findShell, installedShells, type Environment, type Shell } from './shell.ts';
+import { PromptWatch } from './unguarded/prompt-watch.ts';
 import { isFolder, workspaceFolder } from './workspace-folder.ts';
 import { BASE_HOST } from '../contracts/practice/exam-conditions.ts';
 
@@ -43,12 +45,12 @@ interface OpenTerminal {
   readonly request: TerminalRequest;
   readonly shell: Shell;
   readonly session: TerminalSession;
+  /** Undefined on a node or in a container. */
+  readonly prompts: PromptWatch | undefined;
   saveTimer?: Disposable;
   hangTimer?: Disposable;
 }
 
-/** `folder` is the learner's own folder that was open: `cwd` does not apply with another one. */
-const savedScreen = z.object({ scrollback: z.string(), cwd: z.string().optional(), folder: z.string().optional() });
 const RESTORED_LINE = '\x1b[0m\r\n\x1b[90m── Earlier output restored. This is a new shell. ──\x1b[0m\r\n';
 /** A command on a node that prints nothing for this long may be waiting for something. */
 const HANGING_MS = 4_000;
@@ -63,6 +65,8 @@ const DIALECTS: Readonly<Record<Shell['name'], ShellDialect>> = {
 /** Scrollback is saved this long after a command, so that a crash loses little. */
 const SAVE_DELAY_MS = 5_000;
 
+const isOnContext = ({ cluster }: TerminalRequest): boolean => cluster?.startsWith('context/') ?? false;
+
 /**
  * All terminals.
  *
@@ -70,10 +74,11 @@ const SAVE_DELAY_MS = 5_000;
  * 1. Only one workspace has running shells. Workspaces share a kubeconfig path, so a loop left running in one would
  *    change the next one's cluster.
  * 2. A shell's scrollback and folder are saved when it ends, unless the learner closed it.
+ * 3. Lines that may come from the learner's own cluster stay in memory.
  */
 export class TerminalSessions implements Disposable {
   readonly #options: SessionsOptions;
-  readonly #saved: SavedState;
+  readonly #saved: SavedScreens;
   readonly #terminals = new Map<string, OpenTerminal>();
   readonly #exiting = new Set<Promise<void>>();
   readonly #contexts = new ContextWatch();
@@ -83,7 +88,7 @@ export class TerminalSessions implements Disposable {
 
   constructor(options: SessionsOptions) {
     this.#options = options;
-    this.#saved = new SavedState(options.folders.data);
+    this.#saved = new SavedScreens(options.folders.data);
   }
 
   /** Starts a terminal, or joins it if it runs. @throws when there is no shell, or no such cluster */
@@ -95,14 +100,15 @@ export class TerminalSessions implements Disposable {
     }
     const running = this.#terminals.get(id);
     running?.session.resize(columns, rows);
-    const { session, shell } = running ?? this.#start(id, request, columns, rows);
+    const terminal = running ?? this.#start(id, request, columns, rows);
+    const { session, shell } = terminal;
     return {
       id,
       shell: shell.name,
       replay: running ? session.rejoin() : '',
       sent: session.sent,
       marks: session.screen.gutterMarks(),
-      status: this.#statusOf({ request, session }),
+      status: this.#statusOf(terminal),
       remark: request.place === undefined && !request.examConditions ? shell.remark : undefined,
     };
   }
@@ -117,12 +123,12 @@ export class TerminalSessions implements Disposable {
   close(id: string): void {
     const request = this.#terminals.get(id)?.request;
     this.#hangUp(id);
-    if (request && request.place === undefined) this.#saved.remove(request.workspace, `screen-${id}`);
+    if (request && request.place === undefined) this.#saved.remove(request.workspace, id);
   }
 
   /** Deletes the saved scrollback of a workspace that was left. */
   forget(workspace: string): void {
-    this.#saved.removeAll(workspace, 'screen-');
+    this.#saved.removeAll(workspace);
   }
 
   /** Saves and ends all shells, and waits until each is gone: node-pty must not be torn down under a living one. */
@@ -138,11 +144,11 @@ export class TerminalSessions implements Disposable {
     this.#endMultiplexers();
   }
 
-  #multiplexerFolderFor(workspace: string): string | undefined {
+  #multiplexerFolderFor(workspace: string): MultiplexerFolder | undefined {
     if (this.#options.platform === 'win32') return undefined;
     if (this.#multiplexers?.workspace !== workspace) this.#endMultiplexers();
     this.#multiplexers ??= { workspace, folder: new MultiplexerFolder(this.#options) };
-    return this.#multiplexers.folder.path;
+    return this.#multiplexers.folder;
   }
 
   #endMultiplexers(): void {
@@ -156,12 +162,13 @@ export class TerminalSessions implements Disposable {
     if (!this.#hasShellFiles)
       writeShellFiles(
         folders.data,
-        shellFiles(folders, platform, installedShells(this.#options), installedMultiplexers(this.#options)),
+        shellFiles(folders, platform, installedShells(this.#options), installedNestingPrograms(this.#options)),
       );
     this.#hasShellFiles = true;
-    const saved = place === undefined ? this.#saved.read(workspace, `screen-${id}`, savedScreen) : undefined;
+    const saved = place === undefined ? this.#saved.read(workspace, id) : undefined;
     const savedCwd = saved?.folder === request.folder ? saved?.cwd : undefined;
     const lastCwd = savedCwd && path.resolve(folders.data, followDataFolder(savedCwd, folders.data));
+    const folder = this.#multiplexerFolderFor(workspace);
     const options = {
       ...this.#options,
       shell: findShell(this.#options, request.shell),
@@ -169,26 +176,46 @@ export class TerminalSessions implements Disposable {
       cwd: lastCwd && isFolder(lastCwd) ? lastCwd : workspaceFolder(workspaces, request),
       history: path.join(this.#saved.folderOf(workspace), 'history'),
       nonce: randomBytes(8).toString('hex'),
-      multiplexerFolder: this.#multiplexerFolderFor(workspace),
+      multiplexerFolder: folder?.path,
+      reportsFolder: folder?.reports,
       skipStartupFiles: request.skipStartupFiles,
     };
     // ConPTY takes the visible rows to be empty and the cursor at their top, so the restored text is pushed above them.
     const padding = platform === 'win32' ? `${'\r\n'.repeat(rows)}\x1b[H` : '';
     const remotePlace = place ?? (request.examConditions ? `node/${BASE_HOST}` : undefined);
-    const session = new TerminalSession({
-      pty: this.#spawn(
-        remotePlace === undefined ? launchShell(options) : launchAt(remotePlace, options),
-        options.cwd,
-        columns,
-        rows,
-      ),
-      screen: new Screen({ columns, rows }, options.nonce, this.#listenerFor(id, request)),
-      clock,
-      restored: saved?.scrollback ? saved.scrollback + RESTORED_LINE + padding : '',
-      onData: (output) => onData(id, output),
-      onExit: (exitCode) => onExit(id, exitCode),
+    const isOwnShell = remotePlace === undefined;
+    const pty = this.#spawn(
+      isOwnShell ? launchShell(options) : launchAt(remotePlace, options),
+      options.cwd,
+      columns,
+      rows,
+    );
+    const restored = saved?.wholeScrollback ?? saved?.scrollback;
+    const screen = new Screen({ columns, rows }, options.nonce, this.#listenerFor(id, request), {
+      // Earlier versions stored a context's lines too.
+      storable: isOnContext(request) ? '' : (saved?.scrollback ?? ''),
+      hasPrivateLines: saved?.wholeScrollback !== undefined,
     });
-    const terminal = { request, shell: options.shell, session };
+    screen.setPrivate(isOnContext(request));
+    const onLooked = (): void => this.#reportStatus();
+    const prompts = isOwnShell
+      ? new PromptWatch({ pid: pty.pid, screen, folder, platform, clock, onLooked })
+      : undefined;
+    const session = new TerminalSession({
+      pty,
+      screen,
+      clock,
+      restored: restored ? restored + RESTORED_LINE + padding : '',
+      onData: (output) => {
+        prompts?.noteOutput();
+        onData(id, output);
+      },
+      onExit: (exitCode) => {
+        prompts?.dispose();
+        onExit(id, exitCode);
+      },
+    });
+    const terminal = { request, shell: options.shell, session, prompts };
     this.#terminals.set(id, terminal);
     return terminal;
   }
@@ -239,12 +266,32 @@ export class TerminalSessions implements Disposable {
 
   /** Of every terminal: they share a kubeconfig, so a command in one can change the context of all. */
   #reportStatus(): void {
-    for (const [id, terminal] of this.#terminals) this.#options.onStatus?.(id, this.#statusOf(terminal));
+    for (const [id, terminal] of this.#terminals) {
+      const { request, session } = terminal;
+      const status = this.#statusOf(terminal);
+      const setting = {
+        status,
+        commandLine: session.screen.runningCommand,
+        labKubeconfig: this.#kubeconfigOf(request),
+      };
+      session.screen.setPrivate(isOnContext(request) || mayReachOwnCluster(setting));
+      this.#options.onStatus?.(id, status);
+    }
   }
 
-  #statusOf({ request, session }: Pick<OpenTerminal, 'request' | 'session'>): ShellStatus {
-    const { kubeconfig } = accessTo(this.#options.folders.data, this.#options.platform, request.cluster);
-    return { ...session.screen.status, otherContext: this.#contexts.check(kubeconfig) };
+  #statusOf({ request, session, shell, prompts }: OpenTerminal): ShellStatus {
+    const { status } = session.screen;
+    return {
+      ...status,
+      // There, the guard runs only at the start.
+      ...(status.isConstrained && { unguarded: { program: shell.name } }),
+      ...prompts?.status,
+      otherContext: this.#contexts.check(this.#kubeconfigOf(request)),
+    };
+  }
+
+  #kubeconfigOf({ cluster }: TerminalRequest): string {
+    return accessTo(this.#options.folders.data, this.#options.platform, cluster).kubeconfig;
   }
 
   #save(id: string): void {
@@ -255,8 +302,10 @@ export class TerminalSessions implements Disposable {
     const { screen } = terminal.session;
     const { cwd } = screen.status;
     try {
-      this.#saved.write(terminal.request.workspace, `screen-${id}`, {
-        scrollback: screen.scrollback(),
+      const { storable, whole } = screen.scrollback();
+      this.#saved.write(terminal.request.workspace, id, {
+        scrollback: storable,
+        wholeScrollback: whole,
         cwd: cwd && !terminal.request.folder ? toStoredPath(cwd, this.#options.folders.data) : cwd,
         folder: terminal.request.folder,
       });
@@ -276,6 +325,7 @@ export class TerminalSessions implements Disposable {
     this.#terminals.delete(id);
     terminal.saveTimer?.dispose();
     terminal.hangTimer?.dispose();
+    terminal.prompts?.dispose();
     terminal.session.dispose();
     const { exited } = terminal.session;
     this.#exiting.add(exited);

@@ -1,27 +1,26 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { missingProgram } from '../base/real-programs/protocol.ts';
-import { shellArguments, toolPath, type TerminalFolders } from './environment.ts';
-import { bashStartup } from './integration/bash.ts';
-import { FISH_STARTUP } from './integration/fish.ts';
-import { GUARDED_VARIABLES } from './integration/guarded.ts';
+import { toolPath, type TerminalFolders } from './environment.ts';
+import { bashStartup, nestedBashStartup } from './integration/bash.ts';
+import { FISH_STARTUP, NESTED_FISH_STARTUP } from './integration/fish.ts';
+import { FISH_DATA_FOLDER } from './integration/guarded.ts';
 import { POWERSHELL_CONSTRAINED_STARTUP } from './integration/powershell-constrained.ts';
 import { POWERSHELL_STARTUP } from './integration/powershell.ts';
 import { ZSH_STARTUP } from './integration/zsh.ts';
-import type { Multiplexer } from './multiplexers.ts';
+import { nestedShellFiles, type NestingPrograms } from './nested-shells.ts';
+import { quote, RESTORE_VARIABLES, script } from './sh-script.ts';
 import type { Shell } from './shell.ts';
 
-const quote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
-const script = (body: string): string => `#!/bin/sh\n${body}\n`;
-
-/** The second line of defence, for shells without our hooks: tmux, scripts, a start-up file that ends in `exec`. */
+/** The second line of defence, for shells without our hooks: scripts, a start-up file that ends in `exec`. */
 const WRAPPER_GUARD = `
+if [ -z "$KUBECONFIG$ORRERY_KEEP_KUBECONFIG" ]; then
+  echo "\${0##*/}: this shell has lost the variables of Orrery's terminal, so the cluster is unknown. Leave it with exit." >&2
+  exit 1
+fi
 if [ -n "$ORRERY_STARTING" ] || [ -z "$KUBECONFIG" ] ||
   { [ -z "$ORRERY_TYPED" ] && [ "$KUBECONFIG" = "$ORRERY_STARTUP_KUBECONFIG" ] && [ "$KUBECONFIG" != "$ORRERY_KEEP_KUBECONFIG" ]; }; then
-  for name in ${GUARDED_VARIABLES.join(' ')}; do
-    eval "wanted=\\$ORRERY_KEEP_$name"
-    if [ -n "$wanted" ]; then export "$name=$wanted"; else unset "$name"; fi
-  done
+  ${RESTORE_VARIABLES}
 fi`;
 
 /** Prepares a script for starting Orrery's runtime. It sets NODE_OPTIONS aside as `withNodeOptionsAside` does. */
@@ -86,7 +85,7 @@ export function shellFiles(
   folders: TerminalFolders,
   platform: string,
   shells: readonly Shell[],
-  multiplexers: readonly Multiplexer[] = [],
+  others: Omit<NestingPrograms, 'shells'> = { multiplexers: [], bashFiles: [] },
 ): Record<string, string> {
   const program = (file: string): string => quote(platform === 'win32' ? file.replaceAll('\\', '/') : file);
   const wrapper = (tool: 'kubectl' | 'helm'): string => {
@@ -98,9 +97,11 @@ exec ${file} "$@"`);
   };
   const files: Record<string, string> = {
     bashrc: bashStartup(platform),
+    'nested.bash': nestedBashStartup(platform),
     shrc: `unset ORRERY_STARTING\nKUBECONFIG=$ORRERY_KEEP_KUBECONFIG\nPS1='\${ORRERY_CLUSTER:+$ORRERY_CLUSTER }$ '\n`,
     'startup-kubeconfig': '',
     'config.fish': FISH_STARTUP,
+    [`${FISH_DATA_FOLDER}/fish/vendor_conf.d/orrery.fish`]: NESTED_FISH_STARTUP,
     'profile.ps1': POWERSHELL_STARTUP,
     'constrained.ps1': POWERSHELL_CONSTRAINED_STARTUP,
     'bin/kubectl': wrapper('kubectl'),
@@ -123,18 +124,7 @@ exec ${file} "$@"`);
     files['cmd/k.cmd'] = '@kubectl.exe %*\r\n';
     return files;
   }
-  // A start-up file may choose a folder of its own just before it starts one.
-  for (const { name, file, variable } of multiplexers)
-    files[`bin/${name}`] = script(`export ${variable}="$ORRERY_KEEP_${variable}"\nexec ${quote(file)} "$@"`);
-  // Typing `bash` or `exec fish` starts a guarded shell too. zsh needs no wrapper: it follows ZDOTDIR.
-  for (const { name, file } of shells.filter(({ name }) => name !== 'sh' && name !== 'zsh')) {
-    const guarded = [file, ...shellArguments(name, folders, platform)].map(quote).join(' ');
-    files[`bin/${name}`] = script(
-      `case "$*" in '' | -i | -l | --login) [ -t 0 ] && ORRERY_START_FOLDER="$PWD" exec ${guarded} ;; esac
-exec ${quote(file)} "$@"`,
-    );
-  }
-  return files;
+  return { ...files, ...nestedShellFiles(folders, platform, { shells, ...others }) };
 }
 
 export function writeShellFiles(data: string, files: Readonly<Record<string, string>>): void {

@@ -5,7 +5,7 @@ import { spawn } from '@lydell/node-pty';
 import headless from '@xterm/headless';
 import { vi } from 'vitest';
 import { RealClock } from '../base/clock/index.ts';
-import type { CommandMark, ShellName, ShellStatus, TerminalView } from '../contracts/ipc/index.ts';
+import type { ClusterId, CommandMark, ShellName, ShellStatus, TerminalView } from '../contracts/ipc/index.ts';
 import type { TerminalSession } from './session.ts';
 import { TerminalSessions } from './sessions.ts';
 import type { Environment } from './shell.ts';
@@ -20,9 +20,12 @@ const MOCK_TOOL = `#!/bin/sh
 export class TestShell {
   readonly home = realpathSync(mkdtempSync(path.join(tmpdir(), "orrery é's ")));
   readonly marks: CommandMark[] = [];
+  readonly environment: Record<string, string | undefined>;
   readonly sessions: TerminalSessions;
   status: ShellStatus = { phase: 'starting' };
   output = '';
+  /** Of the terminals that are opened from now on. */
+  cluster: ClusterId = 'sim';
   readonly #window = new headless.Terminal({ cols: 200, rows: 50, allowProposedApi: true });
   readonly #shell: ShellName;
   #id = '';
@@ -44,16 +47,17 @@ export class TestShell {
       writeFileSync(path.join(this.home, name), text, { mode: 0o700 });
     }
     const tools = path.join(this.home, 'tools');
+    this.environment = {
+      PATH: process.env['PATH'],
+      HOME: this.home,
+      HELM_NAMESPACE: 'inherited',
+      POWERSHELL_TELEMETRY_OPTOUT: '1',
+      ...environment,
+    };
     this.sessions = new TerminalSessions({
       folders: { data: path.join(this.home, 'data'), tools, labCommand: path.join(tools, 'lab'), runtime: '/bin/sh' },
       workspaces: path.join(this.home, 'workspaces'),
-      environment: {
-        PATH: process.env['PATH'],
-        HOME: this.home,
-        HELM_NAMESPACE: 'inherited',
-        POWERSHELL_TELEMETRY_OPTOUT: '1',
-        ...environment,
-      },
+      environment: this.environment,
       platform: process.platform,
       clock: new RealClock(),
       spawn,
@@ -70,7 +74,7 @@ export class TestShell {
   }
 
   join(workspace = 'one', folder?: string): TerminalView {
-    const view = this.sessions.open({ workspace, folder, shell: this.#shell }, 200, 50);
+    const view = this.sessions.open({ workspace, folder, cluster: this.cluster, shell: this.#shell }, 200, 50);
     this.#id = view.id;
     this.#session = this.sessions.get(view.id);
     this.status = view.status;

@@ -106,3 +106,18 @@ test('a terminal opens on a machine and in a container of the cluster, beside on
   await expect(page.getByRole('tablist', { name: 'Terminals' }).getByRole('tab')).toHaveCount(0);
   await window.terminal.shows('pod/web condition met');
 });
+
+test('the window names no cluster while a shell without the guard has the prompt', async ({ orrery }) => {
+  const { window } = await orrery.start();
+  const { terminal, page } = window;
+  const chooser = page.getByRole('button', { name: /^Choose a cluster/ });
+  const banner = page.getByText('Orrery does not control this sh session');
+  await terminal.type('sh');
+  await expect(banner).toBeVisible();
+  await expect(chooser).toHaveText('cluster uncertain');
+  await page.getByRole('button', { name: 'Got it' }).click();
+  await expect(banner).toBeHidden();
+  await expect(chooser).toHaveText('cluster uncertain');
+  await page.keyboard.type('exit\n');
+  await expect(chooser).toHaveText('simulated cluster');
+});

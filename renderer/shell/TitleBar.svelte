@@ -97,7 +97,10 @@
     </div>
   {/if}
   <!-- On Home too while a real cluster is in use, because the next chapter opens on it. -->
-  {#if (workspace && !workspace.isSimulatorOnly) || app.clusterId !== 'sim'}<ClusterChooser {app} />{/if}
+  {#if (workspace && !workspace.isSimulatorOnly) || app.clusterId !== 'sim'}<ClusterChooser
+      {app}
+      doubt={hasPanes ? app.terminals.clusterDoubt : undefined}
+    />{/if}
   <button
     type="button"
     class="ui-trigger palette"

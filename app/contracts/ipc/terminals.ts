@@ -45,6 +45,14 @@ export interface TerminalRequest extends TerminalPlace {
   readonly skipStartupFiles?: boolean;
 }
 
+/** A program that shows a prompt at which kubectl may reach any cluster. */
+export interface UnguardedPrompt {
+  /** Such as `sh`, `ssh` or `bash`. */
+  readonly program: string;
+  /** `tmux` or `screen`, if it runs in a pane of one. */
+  readonly within?: string | undefined;
+}
+
 /** What the shell integration reports. A shell without it stays in `starting`. */
 export interface ShellStatus {
   readonly phase: 'starting' | 'prompt' | 'running' | 'finished';
@@ -61,6 +69,9 @@ export interface ShellStatus {
   readonly kubeconfig?: string;
   /** Set while the lab's kubeconfig has been switched to a context on another server. */
   readonly otherContext?: { readonly current: string; readonly lab: string };
+  readonly unguarded?: UnguardedPrompt;
+  /** The terminal shows tmux or screen, and the guard has reported from a shell in there. */
+  readonly hasGuardedPanes?: boolean;
 }
 
 /** The buffer line of a command. The current command has no exit code yet. */

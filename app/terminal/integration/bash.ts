@@ -1,9 +1,9 @@
-import { SCRIPT_HEADER } from './guarded.ts';
+import { BASH_HOOK, SCRIPT_HEADER } from './guarded.ts';
 import { PLAIN_NAME_FUNCTION } from './plain-name.ts';
 import { POSIX_FUNCTIONS } from './posix.ts';
 
 const HOOKS = `${PLAIN_NAME_FUNCTION}
-__orrery_user_hooks=:
+__orrery_shell=bash __orrery_hook=__orrery_prompt __orrery_user_hooks=: __orrery_first_hooks=
 __orrery_after_prompt() { :; }
 __orrery_end_row() { :; }
 __orrery_return() { return "$1"; }
@@ -11,13 +11,15 @@ __orrery_return() { return "$1"; }
 # Also runs after every "source", which may have replaced the hooks.
 __orrery_install() {
   local IFS=$'\\n'
-  local hooks="\${PROMPT_COMMAND[*]-}"
-  if [ "$hooks" != __orrery_prompt ]; then
-    case $hooks in *__orrery_prompt*) hooks="$__orrery_user_hooks$IFS\${hooks//__orrery_prompt/:}" ;; esac
+  local hooks="\${PROMPT_COMMAND[*]-}" ours='${BASH_HOOK}'
+  if [ "$hooks" != "$ours" ]; then
+    case $hooks in *"$ours"*) hooks=$__orrery_user_hooks$IFS$hooks ;; esac
+    while [[ $hooks == *"$ours"* ]]; do hooks=\${hooks%%"$ours"*}:\${hooks#*"$ours"}; done
     __orrery_user_hooks=$hooks
-    unset PROMPT_COMMAND
-    PROMPT_COMMAND=__orrery_prompt
   fi
+  # bash exports no array.
+  unset PROMPT_COMMAND
+  export PROMPT_COMMAND="$ours"
   # Passing $_ last preserves it for the learner's command.
   trap '__orrery_before_command "$_"' DEBUG
 }
@@ -27,7 +29,8 @@ __orrery_before_command() {
   if [ -n "\${COMP_LINE-}\${READLINE_POINT-}" ] || [ "\${#FUNCNAME[@]}" -gt 1 ]; then return 0; fi
   __orrery_adopt
   __orrery_restore
-  case $BASH_COMMAND in __orrery_*) return 0 ;; esac
+  case $BASH_COMMAND in *__orrery_*) return 0 ;; esac
+  case $__orrery_first_hooks in *"$BASH_COMMAND"*) return 0 ;; esac
   __orrery_note_typed "$BASH_COMMAND"
   # PS0 marks the start from bash 4.4 on.
   if [ -z "$__orrery_running" ] && (( BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404 )); then __orrery_mark C >/dev/tty; fi
@@ -38,7 +41,7 @@ __orrery_prompt() {
   local code=$?
   __orrery_mark "D;$code"
   __orrery_end_row
-  __orrery_running=
+  __orrery_running= __orrery_first_hooks=
   HISTFILE=$ORRERY_HISTORY.bash
   builtin history -a
   __orrery_return "$code" && :
@@ -100,22 +103,13 @@ complete -F _orrery_helm helm
 complete -o default -F _orrery_lab lab
 `;
 
-/** Terminals on macOS and Git Bash start login shells, so users there keep their settings in a profile. */
-export function bashStartup(platform: string): string {
-  const isLogin = platform === 'darwin' || platform === 'win32';
-  const systemFile = isLogin ? '/etc/profile' : '/etc/bash.bashrc';
-  const userFiles = isLogin ? '.bash_profile .bash_login .profile .bashrc' : '.bashrc .bash_profile';
-  return `${SCRIPT_HEADER}
+const guardFunctions = (platform: string): string => `${SCRIPT_HEADER}
 ${platform === 'win32' ? 'ORRERY_BIN=$(/usr/bin/cygpath -u "$ORRERY_BIN")' : ''}
 ${POSIX_FUNCTIONS}
 ${HOOKS}
-${platform === 'win32' ? REPORT_COMMAND_LINE : END_ROW}
-[ -f ${systemFile} ] && . ${systemFile}
-for __orrery_file in ${userFiles}; do
-  [ -f "$HOME/$__orrery_file" ] && break
-done
-[ -z "\${ORRERY_SKIP_STARTUP-}" ] && [ -f "$HOME/$__orrery_file" ] && . "$HOME/$__orrery_file"
-trap - DEBUG
+${platform === 'win32' ? REPORT_COMMAND_LINE : END_ROW}`;
+
+const AFTER_USER_FILES = `trap - DEBUG
 __orrery_finish_startup
 HISTFILE=$ORRERY_HISTORY.bash
 shopt -s histappend promptvars
@@ -124,6 +118,31 @@ bind -m vi-insert '"\\e[24~": kill-whole-line'
 bind -m vi-command '"\\e[24~": "S"'
 ${COMPLETION}
 trap __orrery_install RETURN
-__orrery_install
+__orrery_install`;
+
+/** Terminals on macOS and Git Bash start login shells, so users there keep their settings in a profile. */
+export function bashStartup(platform: string): string {
+  const isLogin = platform === 'darwin' || platform === 'win32';
+  const systemFile = isLogin ? '/etc/profile' : '/etc/bash.bashrc';
+  const userFiles = isLogin ? '.bash_profile .bash_login .profile .bashrc' : '.bashrc .bash_profile';
+  return `${guardFunctions(platform)}
+[ -f ${systemFile} ] && . ${systemFile}
+for __orrery_file in ${userFiles}; do
+  [ -f "$HOME/$__orrery_file" ] && break
+done
+[ -z "\${ORRERY_SKIP_STARTUP-}" ] && [ -f "$HOME/$__orrery_file" ] && . "$HOME/$__orrery_file"
+${AFTER_USER_FILES}
+`;
+}
+
+/** For a bash that has read its start-up files by itself. {@link BASH_HOOK} reads this at its first prompt. */
+export function nestedBashStartup(platform: string): string {
+  return `\\builtin shopt -u expand_aliases
+${guardFunctions(platform)}
+${AFTER_USER_FILES}
+shopt -s expand_aliases
+__orrery_prompt
+# bash still runs the hooks that stood behind ours. They were not typed.
+__orrery_first_hooks=$__orrery_user_hooks
 `;
 }

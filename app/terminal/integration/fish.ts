@@ -1,8 +1,26 @@
-import { GUARDED_COMMANDS, GUARDED_VARIABLES, RESTORED_NOTICE, SCRIPT_HEADER } from './guarded.ts';
+import {
+  BASH_HOOK,
+  DEFAULT_DATA_FOLDERS,
+  FISH_DATA_FOLDER,
+  GUARDED_COMMANDS,
+  GUARDED_VARIABLES,
+  RESTORED_NOTICE,
+  SCRIPT_HEADER,
+} from './guarded.ts';
 import { FISH_PLAIN_NAME_FUNCTION } from './plain-name.ts';
 
 const variables = GUARDED_VARIABLES.join(' ');
 const commands = GUARDED_COMMANDS.join(' ');
+
+const RESTORE_VARIABLES = `  for name in ${variables}
+    set -l wanted ORRERY_KEEP_$name
+    if test -n "$$wanted"; or set -qU $name
+      set -gx $name "$$wanted"
+    else
+      set -eg $name
+    end
+  end
+  test "$PATH[1]" = $ORRERY_BIN; or set -gx PATH $ORRERY_BIN (string match -v -- $ORRERY_BIN $PATH)`;
 
 /** Runs after the user's config. Universal variables and abbreviations are shadowed: erasing them would be permanent. */
 export const FISH_STARTUP = String.raw`${SCRIPT_HEADER}
@@ -12,25 +30,30 @@ function __orrery_mark
 end
 
 function __orrery_mark_text
+  # screen would print the end of a long mark.
+  set -q STY; and return
   set -l text (string replace -a -- '\\' '\\x5c' "$argv[2]" | string replace -a ';' '\\x3b' | string join '\\x0a')
   __orrery_mark "$argv[1]$text"
 end
 
 function __orrery_restore
-  for name in ${variables}
-    set -l wanted ORRERY_KEEP_$name
-    if test -n "$$wanted"; or set -qU $name
-      set -gx $name "$$wanted"
-    else
-      set -eg $name
-    end
-  end
-  test "$PATH[1]" = $ORRERY_BIN; or set -gx PATH $ORRERY_BIN (string match -v -- $ORRERY_BIN $PATH)
+${RESTORE_VARIABLES}
+  set -gx PROMPT_COMMAND '${BASH_HOOK}'
+  test "$ZDOTDIR" = $ORRERY_ZDOTDIR; or set -gx ORRERY_USER_ZDOTDIR "$ZDOTDIR"
+  set -gx ZDOTDIR $ORRERY_ZDOTDIR
+  set -l data_folders (string split -n : -- $XDG_DATA_DIRS '')
+  set -q data_folders[1]; or set data_folders ${DEFAULT_DATA_FOLDERS}
+  contains -- $ORRERY_SHELL_FILES/${FISH_DATA_FOLDER} $data_folders
+  or set -gx XDG_DATA_DIRS (string join : -- $ORRERY_SHELL_FILES/${FISH_DATA_FOLDER} $data_folders)
   for name in ${commands}
     functions -q $name; and functions -e $name
     abbr -q $name; and abbr -a -g $name $name
   end
   string join \n -- $__orrery_aliases | source
+end
+
+function __orrery_write_report
+  test -w "$ORRERY_REPORTS"; and printf '%s\n' $argv >$ORRERY_REPORTS/$fish_pid
 end
 
 function __orrery_assigns -a name line
@@ -53,6 +76,7 @@ function __orrery_install --on-event fish_prompt
   function __orrery_before_command --on-event fish_preexec
     __orrery_restore
     __orrery_assigns KUBECONFIG $argv[1]; and set -gx ORRERY_TYPED 1
+    string match -q '*exec *' -- $argv[1]; and __orrery_write_report
     __orrery_mark_text 'E;' $argv[1]
     __orrery_mark C
   end
@@ -62,13 +86,15 @@ function __orrery_install --on-event fish_prompt
 
   __orrery_restore
   __orrery_mark_text 'P;Cwd=' $PWD
+  set -l chosen
   if test $ORRERY_KEEP_KUBECONFIG = $ORRERY_LAB_KUBECONFIG
     set -g __orrery_label $ORRERY_CLUSTER
-    __orrery_mark 'P;Kubeconfig='
   else
     set -g __orrery_label kubeconfig:(string replace -r '.*/' '' -- $ORRERY_KEEP_KUBECONFIG)
-    __orrery_mark_text 'P;Kubeconfig=' $ORRERY_KEEP_KUBECONFIG
+    set chosen $ORRERY_KEEP_KUBECONFIG
   end
+  __orrery_mark_text 'P;Kubeconfig=' "$chosen"
+  __orrery_write_report fish "$chosen"
   __orrery_mark A
 
   functions fish_prompt | string match -q '*__orrery_user_prompt*'; and return
@@ -102,4 +128,34 @@ complete -c k -e
 complete -c k -w kubectl
 complete -c lab -f -a '(lab __complete (commandline -cp) 2>/dev/null)'
 complete -c lab -F -n '__fish_seen_subcommand_from edit export open'
+`;
+
+/**
+ * fish reads this before the user's config.fish, so a shell waits for its first prompt. A script has no such moment,
+ * and undoes each change that the config makes.
+ */
+export const NESTED_FISH_STARTUP = `${SCRIPT_HEADER}
+set -q ORRERY_SHELL_FILES; or exit
+if status is-interactive
+  set -gx ORRERY_STARTING 1
+  set -gx ORRERY_START_FOLDER $PWD
+  function __orrery_load --on-event fish_prompt
+    functions -e __orrery_load
+    functions -q __orrery_install; and return
+    source $ORRERY_SHELL_FILES/config.fish
+    __orrery_install
+  end
+else
+  set -q ORRERY_TYPED; and set -gx ORRERY_KEEP_KUBECONFIG $KUBECONFIG
+  function __orrery_undo ${['PATH', ...GUARDED_VARIABLES].map((name) => `-v ${name}`).join(' ')}
+    set -q __orrery_is_undoing; and return
+    # fish sets this when the config has ended and the script begins.
+    set -qg argv; and return
+    set -g __orrery_is_undoing
+${RESTORE_VARIABLES}
+    set -eg __orrery_is_undoing
+  end
+  # The user's conf.d has been read already.
+  __orrery_undo
+end
 `;

@@ -1,7 +1,21 @@
-import { GUARDED_COMMANDS, GUARDED_VARIABLES, RESTORED_NOTICE } from './guarded.ts';
+import {
+  BASH_HOOK,
+  DEFAULT_DATA_FOLDERS,
+  FISH_DATA_FOLDER,
+  GUARDED_COMMANDS,
+  GUARDED_VARIABLES,
+  RESTORED_NOTICE,
+} from './guarded.ts';
 
 const variables = GUARDED_VARIABLES.join(' ');
 const commands = GUARDED_COMMANDS.join(' ');
+
+/** Rule 6 of the guard for zsh and fish, in plain sh. */
+export const RESTORE_HOOKS = `if [ "\${ZDOTDIR-}" != "$ORRERY_ZDOTDIR" ]; then export ORRERY_USER_ZDOTDIR="\${ZDOTDIR-}" ZDOTDIR="$ORRERY_ZDOTDIR"; fi
+  case :\${XDG_DATA_DIRS-}: in
+    *":$ORRERY_SHELL_FILES/${FISH_DATA_FOLDER}:"*) ;;
+    *) export XDG_DATA_DIRS="$ORRERY_SHELL_FILES/${FISH_DATA_FOLDER}:\${XDG_DATA_DIRS:-${DEFAULT_DATA_FOLDERS}}" ;;
+  esac`;
 
 /** Functions that bash 3.2 and zsh share. They are defined before the user's files, so that no alias expands in them. */
 export const POSIX_FUNCTIONS = `
@@ -11,6 +25,8 @@ export ORRERY_STARTING=1
 __orrery_mark() { builtin printf '\\033]633;%s;%s\\007' "$1" "$ORRERY_NONCE"; }
 
 __orrery_mark_text() {
+  # screen would print the end of a long mark.
+  [ -z "\${STY-}" ] || return 0
   local text="$2" backslash='\\'
   text=\${text//"$backslash"/\\\\x5c}
   text=\${text//;/\\\\x3b}
@@ -26,11 +42,18 @@ __orrery_restore() {
     if [ -n "$wanted" ]; then export "$name=$wanted" || :; else unset "$name" || :; fi
   done 2>/dev/null
   case $PATH in "$ORRERY_BIN":*) ;; *) export PATH="$ORRERY_BIN:\${PATH//"$ORRERY_BIN:"/}" ;; esac
+  ${RESTORE_HOOKS}
+  if [ -n "\${ZSH_VERSION-}" ]; then export PROMPT_COMMAND='${BASH_HOOK}'; fi
   { unalias ${commands} || :; unset -f ${commands} || :; } 2>/dev/null
   eval "$__orrery_aliases"
 }
 
+__orrery_write_report() {
+  [ -z "\${ORRERY_REPORTS-}" ] || { builtin printf '%s\\n' "$@" >|"$ORRERY_REPORTS/$$"; } 2>/dev/null || :
+}
+
 __orrery_note_typed() {
+  case $1 in *'exec '*) __orrery_write_report ;; esac
   __orrery_typed=$1
   case $1 in *KUBECONFIG=*) export ORRERY_TYPED=1 ;; *) unset ORRERY_TYPED ;; esac
 }
@@ -50,16 +73,17 @@ __orrery_adopt() {
 }
 
 __orrery_report() {
-  local folder="$PWD"
+  local folder="$PWD" chosen=
   case $OSTYPE in msys* | cygwin*) folder=$(cygpath -w "$PWD") ;; esac
   __orrery_mark_text 'P;Cwd=' "$folder"
   if [ "$ORRERY_KEEP_KUBECONFIG" = "$ORRERY_LAB_KUBECONFIG" ]; then
     __orrery_label=\${ORRERY_CLUSTER-}
-    __orrery_mark 'P;Kubeconfig='
   else
     __orrery_label="kubeconfig:\${ORRERY_KEEP_KUBECONFIG##*/}"
-    __orrery_mark_text 'P;Kubeconfig=' "$ORRERY_KEEP_KUBECONFIG"
+    chosen=$ORRERY_KEEP_KUBECONFIG
   fi
+  __orrery_mark_text 'P;Kubeconfig=' "$chosen"
+  __orrery_write_report "$__orrery_shell" "$chosen"
   __orrery_mark A
 }
 
@@ -79,6 +103,7 @@ __orrery_finish_startup() {
   unset ORRERY_STARTING
   __orrery_restore
   __orrery_color_diffs
+  [ ! -f "$ORRERY_SHELL_FILES/bash-paths" ] || . "$ORRERY_SHELL_FILES/bash-paths"
   hash -r
 }
 `;

@@ -4,15 +4,14 @@ import { POSIX_FUNCTIONS } from './posix.ts';
 
 /** Not a function: `typeset` in the user's file would become local. The file may move ZDOTDIR for the next one. */
 const readUserFile = (name: string): string => `
-__orrery_zdotdir=$ZDOTDIR
 ZDOTDIR=\${ORRERY_USER_ZDOTDIR:-$HOME}
 [[ -z \${ORRERY_SKIP_STARTUP-} && -f $ZDOTDIR/${name} ]] && . "$ZDOTDIR/${name}"
 ORRERY_USER_ZDOTDIR=\${ZDOTDIR-}
-export ZDOTDIR=$__orrery_zdotdir
+export ZDOTDIR=$ORRERY_ZDOTDIR
 `;
 
 const HOOKS = `${PLAIN_NAME_FUNCTION}
-__orrery_prefix=
+__orrery_shell=zsh __orrery_prefix=
 
 # Puts our hooks around the user's, again and again: plug-ins add theirs late.
 __orrery_install() {
@@ -61,6 +60,8 @@ const ZSHENV = `${SCRIPT_HEADER}
 if [[ -o interactive ]]; then
 ${POSIX_FUNCTIONS}
 ${HOOKS}
+# Some themes draw a prompt while the start-up files still run.
+__orrery_write_report zsh
 else
   __orrery_inherited=$(typeset -p ${GUARDED_VARIABLES.join(' ')} 2>/dev/null)
 fi

@@ -1,5 +1,6 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import type { ClusterEntry, ClusterProgress, ClustersView } from '../../../app/contracts/ipc/index.ts';
   import { reasonOf } from '../../../app/shared/defect.ts';
   import type { AppState } from '../../state/app.svelte.ts';
@@ -10,7 +11,13 @@
   import { describe, shortNameOf, titleOf } from './words.ts';
   import { LimitNotice } from '../not-simulated/not-simulated.ts';
 
-  let { app }: { app: AppState } = $props();
+  interface Props {
+    app: AppState;
+    /** Why the terminal may reach another cluster than the one that is shown. */
+    doubt?: string | undefined;
+  }
+  let { app, doubt }: Props = $props();
+  const label = $derived(`Choose a cluster: ${titleOf(app.cluster, app.time.paused)}${doubt ? `. ${doubt}` : ''}`);
   let open = $state(false);
   let view = $state.raw<ClustersView>();
   let busy = $state<string>();
@@ -135,13 +142,16 @@
   <button
     bind:this={button}
     class="shown {app.cluster.state}"
+    class:doubted={doubt}
     aria-haspopup="dialog"
     aria-expanded={open}
-    title="Choose a cluster: {titleOf(app.cluster, app.time.paused)}"
-    aria-label="Choose a cluster: {titleOf(app.cluster, app.time.paused)}"
+    title={label}
+    aria-label={label}
     onclick={toggle}
   >
-    <i></i><span>{shortNameOf(app.cluster)}</span><ChevronDown size={14} />
+    {#if doubt}<TriangleAlert size={13} />{:else}<i></i>{/if}<span>
+      {doubt ? 'cluster uncertain' : shortNameOf(app.cluster)}
+    </span><ChevronDown size={14} />
   </button>
   {#if open}
     <div class="panel" bind:this={panel} role="dialog" aria-label="Clusters" tabindex="-1" {onfocusout}>
@@ -288,6 +298,12 @@
   .shown:hover,
   .shown[aria-expanded='true'] {
     background: var(--hover);
+  }
+  .shown.doubted {
+    gap: 5px;
+    background: var(--warn-tint);
+    color: var(--warn);
+    font-weight: 600;
   }
   i {
     flex: none;

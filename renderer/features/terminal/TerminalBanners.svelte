@@ -9,6 +9,7 @@
   import { machineName } from './machine-name.ts';
   import { quote } from './quote.ts';
   import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
+  import { unguardedWarning } from './unguarded-warning.ts';
 
   let { model, connection }: { model: TerminalModel; connection: TerminalConnection } = $props();
   const terminals = useTerminals();
@@ -23,7 +24,9 @@
   const COPY_PREVIEW_LENGTH = 80;
   const readsStartupFiles = $derived(model.isOwnShell && !model.where.examConditions);
   const reportsPrompts = $derived((model.shell ?? 'sh') !== 'sh' && !model.status.isConstrained);
-  const isStarting = $derived(readsStartupFiles && model.status.phase === 'starting' && reportsPrompts);
+  /** A start-up file has started another program, and it is known what that means for kubectl. */
+  const isExplained = $derived(model.status.hasGuardedPanes || model.status.unguarded !== undefined);
+  const isStarting = $derived(readsStartupFiles && model.status.phase === 'starting' && reportsPrompts && !isExplained);
   const shortKubeconfig = $derived(model.status.kubeconfig?.replace(/^.+(.{24})$/, '…$1'));
   const isForOwnShell = $derived((model.pending?.machine ?? LOCAL) === LOCAL);
   const waitingReason = $derived.by(() => {
@@ -46,6 +49,13 @@
     if (!isStarting) return;
     const timer = setTimeout(() => (isStuck = true), STARTUP_LIMIT_MS);
     return () => clearTimeout(timer);
+  });
+
+  const unguarded = $derived(model.status.unguarded && unguardedWarning(model.status.unguarded));
+  /** The title bar goes on warning. */
+  let dismissed = $state<string>();
+  $effect(() => {
+    if (!unguarded) dismissed = undefined;
   });
 
   let hasWaitedLong = $state(false);
@@ -100,6 +110,11 @@
     terminals.focus(model);
   }
 
+  function dismissUnguarded(): void {
+    dismissed = unguarded;
+    terminals.focus(model);
+  }
+
   function dismissRemark(): void {
     connection.remark = undefined;
     terminals.focus(model);
@@ -120,6 +135,18 @@
     {@render whose()}
     Your shell's start-up files have not finished, or they started another program. kubectl here may not use the lab cluster.
     {#snippet actions()}<Button onclick={() => notices.attempt(skipStartupFiles)}>Start without them</Button>{/snippet}
+  </InlineBanner>
+{/if}
+{#if unguarded && unguarded !== dismissed}
+  <InlineBanner warning>
+    {@render whose()}
+    {unguarded}
+    {#snippet actions()}
+      {#if model.status.phase === 'starting' && reportsPrompts}
+        <Button onclick={() => notices.attempt(skipStartupFiles)}>Skip my start-up files</Button>
+      {:else if reportsPrompts}<Button onclick={() => terminals.add()}>Use a new terminal</Button>{/if}
+      <Button kind="quiet" onclick={dismissUnguarded}>Got it</Button>
+    {/snippet}
   </InlineBanner>
 {/if}
 {#if (model.status.kubeconfig || model.status.otherContext) && model.isOwnShell}

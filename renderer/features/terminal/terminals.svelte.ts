@@ -9,6 +9,7 @@ import { notices } from '../../state/notices.svelte.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
 import { confirmEnding } from './confirm-ending.ts';
 import type { PendingInput } from './typing.ts';
+import { unguardedWarning } from './unguarded-warning.ts';
 
 const MAX_SPLITS = 3;
 /** A command that runs for longer is taken for one that stays, such as `kubectl get -w`. */
@@ -86,6 +87,11 @@ export class TerminalsState {
   where = $state.raw<TerminalPlace>();
   readonly all = $derived(this.tabs.flat());
   readonly activeTab = $derived(this.tabs.find((tab) => tab.some((terminal) => terminal === this.active)));
+  /** Why kubectl in a terminal that is shown may not reach the window's cluster. */
+  readonly clusterDoubt = $derived.by(() => {
+    const unguarded = this.activeTab?.find(({ status }) => status.unguarded)?.status.unguarded;
+    return unguarded && unguardedWarning(unguarded);
+  });
   readonly canSplit = $derived((this.activeTab?.length ?? MAX_SPLITS) < MAX_SPLITS);
   #setUp = $state.raw<Promise<void>>();
   readonly holdsCommands = $derived(this.#setUp !== undefined);
