@@ -39,6 +39,7 @@ test('a beginner’s mistakes are explained, and can be looked up', { tag: '@lan
     await page.locator('.cm-content').click();
     await page.keyboard.press('ControlOrMeta+End');
     await page.keyboard.insertText('replicas: 2');
+    await expect(window.step(1)).toContainText('pod.yaml has unsaved changes. Save it, and then run kubectl apply -f');
     await terminal.type('kubectl apply -f pod.yaml --dry-run=client');
     await help.getByRole('button', { name: 'Save, and type the command again' }).click();
     await terminal.shows(/--dry-run=client$/);

@@ -147,12 +147,13 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     expect(await told()).not.toContain('.yaml');
   });
 
-  test('is not named if it is only to be written, or is input for Helm or Kustomize', async () => {
+  test('is not named if it is only to be written, is a request, or is input for Helm or Kustomize', async () => {
     const isWritten = { id: 'written', file: { path: 'pod.yaml', cel: 'true' } };
     await open({ checks: [IS_FAST, isWritten], solve: [{ write: 'for-pipeline.yaml', content: '' }] });
     for (const name of ['pod.yaml', 'for-pipeline.yaml', 'chart/templates/pod.yaml', 'base/pod.yaml'])
       save(name, pod());
     save('chart/Chart.yaml', 'apiVersion: v2\nname: web\n');
+    save('binding.yaml', manifest('Binding', 'web', { target: { kind: 'Node', name: 'worker-1' } }));
     save('base/kustomization.yaml', 'resources: [pod.yaml]\n');
     for (const [index, text] of ['', '- a\n- ~\n', '&a [*a]', '{', '\0', '~\n---\n3\n'].entries())
       save(`odd-${index}.yaml`, text);
@@ -186,6 +187,30 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     expect(await told()).toContain(`Run \`${patch}\`.`);
     await bench.play([patch]);
     expect(await told()).not.toContain('kubectl');
+  });
+
+  test("gets Helm's command if it is a release's values file or template", async () => {
+    const upgrade = 'helm upgrade --install web ./chart -f mine.yaml';
+    const template = settings('MODE').replace('MODE', '{{ .Values.mode }}');
+    const files = {
+      'chart/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+      'chart/templates/web.yaml': template,
+    };
+    await open({ solve: ['helm install web ./chart -f mine.yaml'] }, files);
+    const edits = [
+      ['mine.yaml', 'mode: slow\n'],
+      ['mine.yaml', 'mode: quick\n'],
+      ['chart/values.yaml', 'mode: none\n'],
+      ['chart/templates/web.yaml', `\uFEFF${template}  more: "1"\r\n`],
+    ] as const;
+    for (const [name, text] of edits) {
+      save(name, text);
+      expect(await told()).toContain(
+        `\`${name}\` differs from the cluster, and saving a file does not apply it. Run \`${upgrade}\`.`,
+      );
+      await bench.play([upgrade]);
+      expect(await told()).not.toContain('.yaml');
+    }
   });
 
   test("is named while the editor's text is not saved", async () => {

@@ -7,6 +7,7 @@ import { candidatesAmong, type Candidate } from '../unapplied/candidates.ts';
 import { unappliedInSource } from '../unapplied/declared-source.ts';
 import { examine, isReadBy, type Failing, type Found, type Inquiry } from '../unapplied/examine.ts';
 import { fileUsesOf, isWithin, type FileUses } from '../unapplied/file-uses.ts';
+import { isUpgradePending } from '../unapplied/helm-files.ts';
 import { isPatchPending } from '../unapplied/patch-file.ts';
 import { standingsOf } from '../unapplied/standing.ts';
 import { asCommand, differsFromCluster, hasUnsavedChanges } from '../unapplied/words.ts';
@@ -79,7 +80,7 @@ async function firstUnapplied(uses: FileUses, inquiry: Inquiry): Promise<Found |
     }
     return undefined;
   };
-  if (!step.applies) return (await pendingPatch(uses, inquiry)) ?? firstAmong(candidates);
+  if (!step.applies) return (await pendingInput(uses, inquiry)) ?? firstAmong(candidates);
   const unsaved = await firstAmong(candidates.filter(({ isUnsaved }) => isUnsaved));
   // The files that the author names are compared in both directions, whether or not they were edited.
   const declared = unsaved ? undefined : await unappliedInSource(step.applies, context);
@@ -89,11 +90,20 @@ async function firstUnapplied(uses: FileUses, inquiry: Inquiry): Promise<Found |
   return { file, text: declared.text, standings };
 }
 
-async function pendingPatch({ patchings }: FileUses, { files, context }: Inquiry): Promise<Found | undefined> {
-  for (const patching of patchings) {
-    const file = files.find(({ path, isEdited, isUnsaved }) => path === patching.path && isEdited && !isUnsaved);
-    if (file && (await isPatchPending(patching, file.text, context)))
-      return { file, standings: [], text: `${differsFromCluster(file.path)} Run ${asCommand(patching.words)}.` };
+/** A file that is no manifest: a patch, or an input of Helm. */
+async function pendingInput(
+  { patchings, releasings }: FileUses,
+  { files, context }: Inquiry,
+): Promise<Found | undefined> {
+  for (const file of files.filter(({ isEdited, isUnsaved }) => isEdited && !isUnsaved)) {
+    const toRun = ({ words }: { words: readonly string[] }): Found => ({
+      file,
+      standings: [],
+      text: `${differsFromCluster(file.path)} Run ${asCommand(words)}.`,
+    });
+    for (const patching of patchings.filter(({ path }) => path === file.path))
+      if (await isPatchPending(patching, file.text, context)) return toRun(patching);
+    for (const releasing of releasings) if (await isUpgradePending(releasing, file, context)) return toRun(releasing);
   }
   return undefined;
 }

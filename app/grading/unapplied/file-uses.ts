@@ -22,7 +22,19 @@ export interface Patching {
   readonly words: readonly string[];
 }
 
+/** A `helm install` or `helm upgrade` of the solution. */
+export interface Releasing {
+  readonly name: string;
+  readonly chart: string;
+  readonly namespace: string;
+  /** The paths of its values files. */
+  readonly values: readonly string[];
+  /** A command that sends these files, whether or not the release exists. */
+  readonly words: readonly string[];
+}
+
 export interface FileUses {
+  readonly releasings: readonly Releasing[];
   readonly patchings: readonly Patching[];
   readonly sendings: readonly Sending[];
   /** Every word of the solution that could be a path. */
@@ -72,6 +84,18 @@ function patchingsIn(words: readonly string[]): Patching[] {
   return valuesOf(words, '--patch-file').map((path) => ({ path: plainPath(path), kind, name, namespace, words }));
 }
 
+function releasingsIn(typed: readonly string[]): Releasing[] {
+  const [program, verb, name, chart, ...flags] = typed.filter((word) => word !== '--install');
+  if (program !== 'helm' || (verb !== 'install' && verb !== 'upgrade') || !name || !chart) return [];
+  const [namespace = 'default'] = valuesOf(flags, '-n', '--namespace');
+  const values = valuesOf(flags, '-f', '--values').map(plainPath);
+  const words = ['helm', 'upgrade', '--install', name, chart, ...flags];
+  // A value in the command could be the solution.
+  return flags.some((flag) => flag.startsWith('--set'))
+    ? []
+    : [{ name, chart: plainPath(chart), namespace, values, words }];
+}
+
 function commandsIn(line: SolutionLine): string[][] {
   if (typeof line !== 'string') return 'write' in line ? [[line.write]] : 'edit' in line ? [[line.edit]] : [];
   return line.split(/&&|[;|\n]/).map((command) => command.match(/[^\s'"<>]+/g) ?? []);
@@ -81,6 +105,7 @@ export function fileUsesOf({ checks, solve = [] }: Work): FileUses {
   const commands = solve.flatMap(commandsIn);
   const words = commands.flat();
   return {
+    releasings: commands.flatMap(releasingsIn),
     patchings: commands.flatMap(patchingsIn),
     sendings: commands.flatMap(sendingsIn),
     mentioned: words.map((word) => plainPath(word.split('=').at(-1)!)),

@@ -19,6 +19,9 @@ export interface Standing extends Divergence {
   readonly isElsewhere: boolean;
 }
 
+/** These are requests. The API server stores no such object, so nothing shows whether one was sent. */
+const REQUEST_KINDS = /^(Binding|Eviction|TokenRequest|(Token|\w*Subject\w*)Review)$/;
+
 const AGREES: Divergence = { unsent: [], overwritten: [] };
 
 /** Helm and Flux deliver their objects themselves. */
@@ -68,5 +71,6 @@ export function standingsOf(
 ): Promise<Standing[]> {
   // Of two definitions of an object, the later one takes effect.
   const effective = byObject(reading.definitions, '').map((copies) => copies.at(-1)!);
-  return Promise.all(effective.map((definition) => standingOf(definition, namespace, subjects, context)));
+  const stored = effective.filter(({ object }) => !REQUEST_KINDS.test(object.kind));
+  return Promise.all(stored.map((definition) => standingOf(definition, namespace, subjects, context)));
 }

@@ -26,9 +26,9 @@ export function comparable(object: KubeObject): unknown {
   return { ...authored({ ...rest, ...data }), apiVersion: undefined };
 }
 
-/** It was saved from `kubectl get`, and the object's spec has not changed since. */
-function isCurrentExport({ metadata }: KubeObject, live: KubeObject): boolean {
-  const version = live.metadata.generation === undefined ? 'resourceVersion' : 'generation';
+/** It was saved from `kubectl get`, and that part of the object has not changed since. */
+function isCurrentExport({ metadata }: KubeObject, live: KubeObject, [part]: Difference['path']): boolean {
+  const version = part !== 'spec' || live.metadata.generation === undefined ? 'resourceVersion' : 'generation';
   return metadata[version] !== undefined && metadata[version] === live.metadata[version];
 }
 
@@ -45,7 +45,7 @@ export function divergenceOf(manifest: KubeObject, live: KubeObject): Divergence
   const isExport = manifest.metadata.uid !== undefined || manifest.metadata.resourceVersion !== undefined;
   const isUnsent = ({ path, inFile }: Difference): boolean => {
     if (inFile === undefined) return valueAt(sent, path) !== undefined && !isExport;
-    if (isCurrentExport(manifest, live)) return true;
+    if (isCurrentExport(manifest, live, path)) return true;
     if (sent && differences(inFile, valueAt(sent, path)).length === 0) return false;
     return (sent !== undefined && !isExport) || !wasPatched(live, path);
   };
