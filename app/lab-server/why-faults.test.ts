@@ -166,6 +166,14 @@ const CASES: Record<string, [target: string, rootCause: string, ...Manifest[]]> 
     'cannot run docker-entrypoint.sh. The mount',
     covering('/usr/local/bin', { image: 'memcached:1.6' }),
   ],
+  'secret-over-token': [
+    'deploy/web',
+    'Volume v is mounted read-only at /run/secrets, so the container runtime cannot create the mount point /var/run/secrets/',
+    deployment(
+      { volumeMounts: [{ name: 'v', mountPath: '/run/secrets' }] },
+      { volumes: [{ name: 'v', secret: { secretName: 'keys', optional: true } }] },
+    ),
+  ],
   'hidden-busybox': ['deploy/web', 'cannot run sh. The mount', covering('/bin', script('sleep 1d'))],
   'nothing-hidden': [
     'deploy/web',

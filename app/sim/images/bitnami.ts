@@ -1,4 +1,5 @@
 import { rfc3339Micro } from '../../base/clock/index.ts';
+import { FileError, type FileSystem } from '../linux/filesystem/filesystem.ts';
 import type { Process } from '../linux/processes/process.ts';
 import { image, PATH, type Image } from './image.ts';
 import { nginx } from './nginx.ts';
@@ -21,7 +22,7 @@ interface Recipe {
   readonly files?: Readonly<Record<string, string>>;
   readonly volumes?: readonly string[];
   /** What to run, from the variables that it was given; a text: why it cannot start. */
-  command(env: Process['env']): readonly string[] | string;
+  command(env: Process['env'], files: FileSystem): readonly string[] | string;
 }
 
 /** models bitnami/containers: liblog.sh */
@@ -67,7 +68,7 @@ function bitnami(
       `** Starting ${title} setup **`,
     ])
       say(process, name, 'INFO', line);
-    const words = command(process.env);
+    const words = command(process.env, process.world.files);
     if (typeof words === 'string') return (say(process, name, 'ERROR', words), 1);
     say(process, name, 'INFO', `** ${title} setup finished! **`);
     process.error('\n');
@@ -91,11 +92,10 @@ function bitnami(
     };
   };
   const folders = { '/bitnami/': '', [`/bitnami/${name}/`]: '' };
-  const owners = Object.fromEntries(
-    Object.keys({ ...files, ...folders })
-      .filter((path) => path.endsWith('/'))
-      .map((path) => [path, [USER, 0] as const]),
-  );
+  // Any user of the group root may write in them.
+  const writable = Object.keys({ ...files, ...folders }).filter((path) => path.endsWith('/'));
+  const owners = Object.fromEntries(writable.map((path) => [path, [USER, 0] as const]));
+  const modes = Object.fromEntries(writable.map((path) => [path, 0o775]));
   // What is no longer maintained moved to a place of its own in 2025.
   return ['bitnami', 'bitnamilegacy'].map((account) =>
     image({
@@ -108,6 +108,7 @@ function bitnami(
       workingDir: '/',
       files: { ...base.files, ...bitnamiLibraries(name), ...folders, ...files },
       owners: { ...base.owners, ...owners },
+      modes: { ...modes, ...base.modes },
       withVersion,
     }),
   );
@@ -116,6 +117,42 @@ function bitnami(
 const blank = (variable: string): string =>
   `The ${variable} environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes to allow the container to be started with blank passwords. This is recommended only for development.`;
 const mayBeBlank = (env: Process['env']): boolean => /^(yes|true|1)$/i.test(env['ALLOW_EMPTY_PASSWORD'] ?? '');
+
+const NGINX_HOME = '/opt/bitnami/nginx';
+const NGINX_PATHS = ['client_body', 'proxy', 'fastcgi', 'scgi', 'uwsgi']
+  .map((name) => `    ${name}_temp_path ${NGINX_HOME}/tmp/${name};\n`)
+  .join('');
+/** It stays in /etc/nginx, but names the real image's places. */
+const NGINX_CONF = nginx.files['/etc/nginx/nginx.conf']!.replace(/^user .*\n/m, '')
+  .replace('/run/nginx.pid', `${NGINX_HOME}/tmp/nginx.pid`)
+  .replace('http {\n', `$&${NGINX_PATHS}\n`)
+  .replace('    include /etc/nginx/conf.d', `    include ${NGINX_HOME}/conf/server_blocks/*.conf;\n$&`);
+
+const REDIS_DATA = '/bitnami/redis/data';
+
+function redisCommand(env: Process['env'], files: FileSystem): readonly string[] | string {
+  if (!env['REDIS_PASSWORD'] && !mayBeBlank(env)) return blank('REDIS_PASSWORD');
+  try {
+    // A volume higher up hides the image's folder.
+    files.makeDirectories(REDIS_DATA);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return `mkdir: cannot create directory '${REDIS_DATA}': ${error.message}`;
+  }
+  const isReplica = /^(replica|slave)$/.test(env['REDIS_REPLICATION_MODE'] ?? '');
+  const settings = {
+    dir: [REDIS_DATA],
+    appendonly: [env['REDIS_AOF_ENABLED'] || 'yes'],
+    save: [''],
+    port: [env['REDIS_PORT_NUMBER'] || '6379'],
+    requirepass: [env['REDIS_PASSWORD'] ?? ''],
+    ...(isReplica && {
+      replicaof: [env['REDIS_MASTER_HOST'] ?? '', env['REDIS_MASTER_PORT_NUMBER'] || '6379'],
+      masterauth: [env['REDIS_MASTER_PASSWORD'] ?? ''],
+    }),
+  };
+  return ['redis-server', ...Object.entries(settings).flatMap(([name, values]) => [`--${name}`, ...values])];
+}
 
 export const bitnamiImages: readonly Image[] = [
   ...bitnami('nginx', {
@@ -130,10 +167,11 @@ export const bitnamiImages: readonly Image[] = [
     }),
     latest: '1.29.3',
     files: {
-      '/run/': '',
-      '/var/cache/nginx/': '',
+      [`${NGINX_HOME}/tmp/`]: '',
+      [`${NGINX_HOME}/logs/`]: '',
+      [`${NGINX_HOME}/conf/server_blocks/`]: '',
       '/app/': '',
-      '/etc/nginx/nginx.conf': nginx.files['/etc/nginx/nginx.conf']!.replace(/^user .*\n/m, ''),
+      '/etc/nginx/nginx.conf': NGINX_CONF,
       '/app/index.html': nginx.files['/usr/share/nginx/html/index.html']!,
       '/etc/nginx/conf.d/default.conf':
         'server {\n    listen 8080;\n    server_name _;\n    location / {\n        root /app;\n        index index.html index.htm;\n    }\n}\n',
@@ -150,13 +188,8 @@ export const bitnamiImages: readonly Image[] = [
       '8.2': [2, 45_000_000],
     }),
     latest: '8.2.2',
-    files: { '/data/': '' },
-    command: (env) =>
-      env['REDIS_PASSWORD']
-        ? ['redis-server', '--requirepass', env['REDIS_PASSWORD']]
-        : mayBeBlank(env)
-          ? ['redis-server']
-          : blank('REDIS_PASSWORD'),
+    files: { '/data/': '', [`${REDIS_DATA}/`]: '' },
+    command: redisCommand,
   }),
   ...bitnami('postgresql', {
     title: 'PostgreSQL',
@@ -181,6 +214,7 @@ export const bitnamiImages: readonly Image[] = [
       Object.assign(env, {
         POSTGRES_PASSWORD: password ?? '',
         POSTGRES_USER: user,
+        ...(env['POSTGRESQL_PORT_NUMBER'] ? { PGPORT: env['POSTGRESQL_PORT_NUMBER'] } : {}),
         ...(password ? {} : { POSTGRES_HOST_AUTH_METHOD: 'trust' }),
         ...(database ? { POSTGRES_DB: database } : {}),
       });

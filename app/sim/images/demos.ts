@@ -2,6 +2,7 @@ import type { Program } from '../linux/processes/process.ts';
 import { httpDate, logDate, slashDate } from '../userland/dates.ts';
 import { image, PATH, tags, type Image } from './image.ts';
 import { nginx } from './nginx.ts';
+import { nginxUnprivileged } from './nginx-unprivileged.ts';
 import { httpUntilTold, plain } from './until-told.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from './userlands.ts';
 
@@ -149,26 +150,11 @@ function demo(
   });
 }
 
-const unprivileged = image({
-  ...nginx,
-  repository: 'docker.io/nginxinc/nginx-unprivileged',
-  tags: tags('1.29.3', 59_800_000, ['latest', '1.29', '1.27', '1.25', 'stable', 'alpine']),
-  user: '101',
-  owners: { '/var/cache/nginx/': [101, 0], '/etc/nginx/conf.d/': [101, 0], '/run/': [101, 0] },
-  files: {
-    ...nginx.files,
-    '/etc/nginx/conf.d/default.conf': nginx.files['/etc/nginx/conf.d/default.conf']!.replaceAll(
-      /(listen +(?:\[::\]:)?)80;/g,
-      '$18080;',
-    ),
-  },
-});
-
 /** Small applications of books, courses and pages of kubernetes.io. */
 export const demoImages: readonly Image[] = [
   helloBackend,
   helloFrontend,
-  unprivileged,
+  nginxUnprivileged,
   demo('docker.io/paulbouwer/hello-kubernetes', 42_000_000, ['1', '1.10', '1.10.1', '1.8', '1.5'], helloKubernetes),
   demo('docker.io/nginxdemos/hello', 20_000_000, [], nginxHello(false), {
     tags: {

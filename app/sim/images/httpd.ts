@@ -1,6 +1,11 @@
 import type { Process } from '../linux/processes/process.ts';
 import { errorDate, httpDate, logDate } from '../userland/dates.ts';
 import { serveHttp } from '../userland/http-server.ts';
+import { reportNotSimulated } from '../linux/processes/not-simulated.ts';
+import type { Connection } from '../machinery/streams.ts';
+import { writesPidFile } from './apache.ts';
+import { HTTPD_CONF, readHttpdSettings } from './httpd-config.ts';
+import { flag as flagValue } from './until-told.ts';
 import { findsServer } from './entrypoint-text.ts';
 import { image, PATH, tags } from './image.ts';
 import { releases } from './releases.ts';
@@ -61,32 +66,43 @@ const warning = ({ world }: Process): string =>
 
 async function serve(process: Process): Promise<number> {
   const { world } = process;
-  process.error(warning(process).repeat(2));
-  const server = world.network.listen(
-    { port: 80, process: 'httpd' },
-    (connection) =>
-      void serveHttp(
-        connection,
-        (request) => {
-          const path = `${ROOT}${request.path === '/' ? '/index.html' : request.path}`;
-          const found = world.files.isFile(path);
-          const body = found
-            ? world.files.read(path)
-            : encoder.encode(
-                '<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>404 Not Found</title>\n</head><body>\n<h1>Not Found</h1>\n<p>The requested URL was not found on this server.</p>\n</body></html>\n',
-              );
-          process.print(
-            `${connection.remoteAddress.split(':')[0]} - - [${logDate(world.clock.now())}] "${request.method} ${request.path} ${request.version}" ${found ? 200 : 404} ${body.length}\n`,
-          );
-          return {
-            status: found ? 200 : 404,
-            body,
-            headers: { Date: httpDate(world.clock.now()), Server: VERSION, 'Content-Type': 'text/html' },
-          };
-        },
-        { process, milliseconds: 0.4 },
-      ),
-  );
+  const file = flagValue(process.argv, '-f') ?? HTTPD_CONF;
+  const settings = readHttpdSettings(world.files, file);
+  if (!settings)
+    return (process.error(`httpd: Could not open configuration file ${file}: No such file or directory\n`), 1);
+  for (const name of settings.ignored) {
+    const remedy = 'It has no effect here. It needs a real cluster.';
+    process.error(
+      `${reportNotSimulated(process, { kind: 'directive', what: `the httpd directive "${name}"`, remedy })}\n`,
+    );
+  }
+  if (!settings.hasServerName) process.error(warning(process).repeat(2));
+  if (settings.ports.length === 0)
+    return (process.error('no listening sockets available, shutting down\nAH00015: Unable to open logs\n'), 1);
+  if (!writesPidFile(process, 'httpd', settings.pidFile)) return 1;
+  const accept = (connection: Connection): void =>
+    void serveHttp(
+      connection,
+      (request) => {
+        const path = `${settings.documentRoot}${request.path === '/' ? '/index.html' : request.path}`;
+        const found = world.files.isFile(path);
+        const body = found
+          ? world.files.read(path)
+          : encoder.encode(
+              '<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>404 Not Found</title>\n</head><body>\n<h1>Not Found</h1>\n<p>The requested URL was not found on this server.</p>\n</body></html>\n',
+            );
+        process.print(
+          `${connection.remoteAddress.split(':')[0]} - - [${logDate(world.clock.now())}] "${request.method} ${request.path} ${request.version}" ${found ? 200 : 404} ${body.length}\n`,
+        );
+        return {
+          status: found ? 200 : 404,
+          body,
+          headers: { Date: httpDate(world.clock.now()), Server: VERSION, 'Content-Type': 'text/html' },
+        };
+      },
+      { process, milliseconds: 0.4 },
+    );
+  const servers = settings.ports.map((port) => world.network.listen({ port, process: 'httpd' }, accept));
   const notice = (module: string, text: string): void =>
     process.error(
       `[${errorDate(world.clock.now())}] [${module}:notice] [pid ${process.pid}:tid ${process.pid}] ${text}\n`,
@@ -103,7 +119,7 @@ async function serve(process: Process): Promise<number> {
     process.onSignal(signal, () => (notice('mpm_event', text), process.end(0)));
   process.onSignal('SIGUSR1', () => notice('mpm_event', 'AH00493: SIGUSR1 received.  Doing graceful restart'));
   await process.exited;
-  server.close();
+  for (const server of servers) server.close();
   return 0;
 }
 
@@ -121,8 +137,7 @@ export const httpdImage = image({
   files: {
     ...debianFiles(),
     [`${ROOT}/index.html`]: '<html><body><h1>It works!</h1></body></html>\n',
-    '/usr/local/apache2/conf/httpd.conf':
-      'ServerRoot "/usr/local/apache2"\nListen 80\nDocumentRoot "/usr/local/apache2/htdocs"\n',
+    [HTTPD_CONF]: 'ServerRoot "/usr/local/apache2"\nListen 80\nDocumentRoot "/usr/local/apache2/htdocs"\n',
     '/usr/local/apache2/logs/': '',
     '/usr/local/apache2/cgi-bin/': '',
   },

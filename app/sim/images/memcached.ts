@@ -1,7 +1,7 @@
 import type { Connection } from '../machinery/streams.ts';
 import { image, tags } from './image.ts';
 import { releases } from './releases.ts';
-import { serveUntilTold } from './until-told.ts';
+import { boundAddress, flag, serveUntilTold } from './until-told.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from './userlands.ts';
 
 interface Item {
@@ -70,7 +70,7 @@ export const memcached = image({
   },
   entrypoint: ['docker-entrypoint.sh'],
   command: ['memcached'],
-  user: '11211',
+  user: 'memcache',
   files: debianFiles([['memcache', 11211, '/nonexistent']]),
   links: DEBIAN_LINKS,
   modes: SHARED_MODES,
@@ -82,9 +82,14 @@ export const memcached = image({
         process,
       ),
     memcached: (process) => {
+      const { argv, world } = process;
+      if (world.user.uid === 0 && flag(argv, '-u', '--user') === undefined)
+        return (process.error("must add '-u root' to start as root\n"), 64);
+      const port = Number(flag(argv, '-p', '--port') ?? 11_211);
+      const address = boundAddress(flag(argv, '-l', '--listen')?.split(',') ?? []);
       const items = new Map<string, Item>();
       process.settle(1.9, 0.3);
-      return serveUntilTold(process, 11_211, (connection) => void serve(connection, items));
+      return serveUntilTold(process, { address, port }, (connection) => void serve(connection, items));
     },
   },
 });

@@ -32,8 +32,11 @@ class DirectoryError extends ConfigurationError {
 export function readConfiguration(files: FileSystem, path: string): Directive[] {
   if (files.isDirectory(path)) throw new DirectoryError(path);
   if (!files.isFile(path)) throw new ConfigurationError(`open() "${path}" failed (2: No such file or directory)`);
-  const parser = new ConfigurationParser(files, path, files.readText(path));
-  return parser.block(false);
+  return parseConfiguration(files, path, files.readText(path));
+}
+
+export function parseConfiguration(files: FileSystem, path: string, text: string): Directive[] {
+  return new ConfigurationParser(files, path, text).block(false);
 }
 
 class ConfigurationParser {
@@ -115,7 +118,13 @@ class ConfigurationParser {
 }
 
 /** The directives of the `http` block that its servers obey. */
-const INHERITED = 'root index add_header ssl_protocols ssl_certificate proxy_http_version proxy_set_header'.split(' ');
+const INHERITED =
+  'root index add_header ssl_protocols ssl_certificate proxy_http_version proxy_set_header access_log error_log'.split(
+    ' ',
+  );
+
+export const blocksOf = (name: string, directives: readonly Directive[]): (readonly Directive[])[] =>
+  directives.filter((directive) => directive.name === name).map(({ block = [] }) => block);
 
 export interface Location {
   readonly modifier: '' | '=' | '~' | '~*' | '^~';
@@ -133,7 +142,7 @@ export interface Server {
 
 /** The servers of the http block. */
 export function serversOf(configuration: readonly Directive[]): Server[] {
-  const http = configuration.filter(({ name }) => name === 'http').flatMap(({ block = [] }) => block);
+  const http = blocksOf('http', configuration).flat();
   const upstreams = new Map(
     http.filter(({ name }) => name === 'upstream').map(({ args, block = [] }) => [args[0] ?? '', new Upstream(block)]),
   );
@@ -144,7 +153,7 @@ export function serversOf(configuration: readonly Directive[]): Server[] {
         upstreams,
         listens: listensOf(block),
         names: block.filter(({ name }) => name === 'server_name').flatMap(({ args }) => args),
-        directives: [...http.filter(({ name }) => INHERITED.includes(name)), ...block],
+        directives: [...[...configuration, ...http].filter(({ name }) => INHERITED.includes(name)), ...block],
         locations: block
           .filter(({ name }) => name === 'location')
           .map((directive): Location =>

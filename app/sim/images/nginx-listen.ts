@@ -8,6 +8,7 @@ export interface Listen {
   readonly address: string | undefined;
   readonly port: number;
   readonly isTls: boolean;
+  readonly isDefault: boolean;
   /** As nginx names it in errors: `0.0.0.0:80`, `[::]:80`. */
   readonly shown: string;
 }
@@ -20,12 +21,19 @@ export function listensOf(block: readonly Directive[]): Listen[] {
     const host = target.slice(0, digits?.index);
     const port = Number(digits?.[1] ?? 80);
     const isTls = options.includes('ssl');
+    const isDefault = options.includes('default_server') || options.includes('default');
     if (host.startsWith('[') || host.startsWith('unix:')) {
       const acceptsIpv4 = host === '[::]' && options.includes('ipv6only=off');
-      return { address: acceptsIpv4 ? ANY_ADDRESS : undefined, port, isTls, shown: target };
+      return {
+        address: acceptsIpv4 ? ANY_ADDRESS : undefined,
+        port,
+        isTls,
+        isDefault: isDefault && acceptsIpv4,
+        shown: target,
+      };
     }
     const address = host === 'localhost' ? '127.0.0.1' : /^[\d.]+$/.test(host) ? host : ANY_ADDRESS;
-    return { address, port, isTls, shown: `${address}:${port}` };
+    return { address, port, isTls, isDefault, shown: `${address}:${port}` };
   });
 }
 

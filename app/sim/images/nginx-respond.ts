@@ -3,6 +3,7 @@ import { httpDate, logDate, slashDate } from '../userland/dates.ts';
 import type { HttpRequest, HttpResponse } from '../userland/http-server.ts';
 import { folderList } from './nginx-autoindex.ts';
 import { locationFor, setting, type Directive, type Location, type Server } from './nginx-config.ts';
+import { writeLog } from './nginx-files.ts';
 import { connectionHeader, Upstream } from './nginx-upstream.ts';
 import type { Capture } from '../machinery/capture.ts';
 import type { Connection } from '../machinery/streams.ts';
@@ -47,13 +48,11 @@ interface Answer {
 /** One request through the configuration, with its line in the access log. */
 export async function respond(
   process: Process,
-  servers: readonly Server[],
+  server: Server,
   request: HttpRequest,
   { remoteAddress, capture }: Connection,
 ): Promise<HttpResponse> {
   const { clock } = process.world;
-  const host = (request.headers['host'] ?? '').split(':')[0]!;
-  const server = servers.find(({ names }) => names.includes(host)) ?? servers[0]!;
   const client = remoteAddress.split(':')[0]!;
   const answer = await answerFor(process, server, request, client, capture);
   const inLocation = locationFor(server, request.path.split('?')[0]!)?.directives ?? [];
@@ -62,7 +61,10 @@ export async function respond(
       .filter(({ name }) => name === 'add_header')
       .map(({ args }) => [args[0]!, expand(args[1] ?? '', request, client, process)]),
   );
-  process.print(
+  writeLog(
+    process,
+    'access_log',
+    [inLocation, server.directives],
     `${client} - - [${logDate(clock.now())}] "${request.method} ${request.path} ${request.version}" ${answer.status} ${request.method === 'HEAD' ? 0 : answer.body.length} "${request.headers['referer'] ?? '-'}" "${request.headers['user-agent'] ?? '-'}" "${request.headers['x-forwarded-for'] ?? '-'}"\n`,
   );
   // models ngx_http_header_filter: the order of what it writes itself; then what modules add.
@@ -189,7 +191,10 @@ function fileAnswer(
     status === 403
       ? `directory index of "${full.endsWith('/') ? full : `${full}/`}" is forbidden`
       : `open() "${full}" failed (2: No such file or directory)`;
-  process.error(
+  writeLog(
+    process,
+    'error_log',
+    levels,
     `${slashDate(clock.now())} [error] 29#29: *1 ${what}, client: ${client}, server: localhost, request: "${request.method} ${request.path} ${request.version}", host: "${request.headers['host'] ?? ''}"\n`,
   );
   return errorAnswer(process, status);
@@ -247,7 +252,10 @@ async function proxied(
     const type = answer.headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? 'text/html';
     return { status: answer.status, body: answer.body, type };
   } catch {
-    process.error(
+    writeLog(
+      process,
+      'error_log',
+      [location.directives, directives],
       `${slashDate(process.world.clock.now())} [error] 29#29: *1 connect() failed (111: Connection refused) while connecting to upstream, client: 127.0.0.1, server: ${names[0] ?? ''}, request: "${request.method} ${request.path} ${request.version}", upstream: "${scheme}://${address}:${port}${target}", host: "${request.headers['host'] ?? ''}"\n`,
     );
     return errorAnswer(process, 502);

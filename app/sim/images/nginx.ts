@@ -1,17 +1,26 @@
 import { KERNEL } from '../machinery/nodes/kernel.ts';
-import { FileError } from '../linux/filesystem/errors.ts';
 import { slashDate } from '../userland/dates.ts';
 import { Process, type Signal } from '../linux/processes/process.ts';
 import { image, PATH, tags } from './image.ts';
 import { releases } from './releases.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from './userlands.ts';
 import { serveHttp } from '../userland/http-server.ts';
-import { ConfigurationError, hostsOf, readConfiguration, serversOf, type Server } from './nginx-config.ts';
+import {
+  ConfigurationError,
+  hostsOf,
+  parseConfiguration,
+  readConfiguration,
+  serversOf,
+  type Directive,
+  type Server,
+} from './nginx-config.ts';
 import { ENTRYPOINT_SCRIPTS, nginxEntrypoint } from './nginx-entrypoint.ts';
 import { checkConfiguration } from './nginx-checks.ts';
+import { absolutePath, pidFileOf, prepareFiles, writePidFile } from './nginx-files.ts';
+import { serverFor } from './nginx-server-names.ts';
 import { ANY_ADDRESS, socketsFor } from './nginx-listen.ts';
 import { flag } from './until-told.ts';
-import { certificatesOn, tlsVersionsOn } from './nginx-tls.ts';
+import { certificateOf, tlsVersionsOn } from './nginx-tls.ts';
 import { userChange, workerUserOf, type WorkerUser } from './nginx-user.ts';
 import type { Connection } from '../machinery/streams.ts';
 import { respond } from './nginx-respond.ts';
@@ -85,43 +94,6 @@ const WORKER_END_MS = 60;
 /** A worker that ends with it is not replaced. */
 const FATAL_CODE = 2;
 
-const PID_FILE = '/run/nginx.pid';
-const CACHE = '/var/cache/nginx';
-const ERRORS: Readonly<Record<string, string>> = {
-  EACCES: '13: Permission denied',
-  EPERM: '1: Operation not permitted',
-  EROFS: '30: Read-only file system',
-  ENOENT: '2: No such file or directory',
-};
-
-/** Makes the folders for bodies on their way, which are the workers'. @returns what went wrong. models ngx_create_paths */
-function preparePaths({ world: { files, user } }: Process, { id }: WorkerUser): string | undefined {
-  for (const name of ['client', 'proxy', 'fastcgi', 'uwsgi', 'scgi']) {
-    const path = `${CACHE}/${name}_temp`;
-    let call = `mkdir() "${path}"`;
-    try {
-      if (!files.exists(path)) files.makeDirectory(path, 0o700);
-      call = `chown("${path}", ${id})`;
-      if (user.uid === 0 && files.stat(path).uid !== id) files.changeOwner(path, id, undefined);
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      return `${call} failed (${ERRORS[error.code] ?? error.message})`;
-    }
-  }
-  return undefined;
-}
-
-/** @returns what went wrong. models ngx_create_pidfile */
-function writePidFile(process: Process): string | undefined {
-  try {
-    process.world.files.write(PID_FILE, `${process.pid}\n`);
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    return `open() "/run/nginx.pid" failed (${ERRORS[error.code] ?? error.message})`;
-  }
-}
-
 /** Nginx looks names up once, when it starts. @returns its complaint of the first that nobody knows */
 async function hostNotFound(process: Process, servers: readonly Server[]): Promise<string | undefined> {
   for (const { host, shown, place } of hostsOf(servers)) {
@@ -135,7 +107,7 @@ async function hostNotFound(process: Process, servers: readonly Server[]): Promi
 }
 
 /** In the log, and to whoever started it. */
-function complain(process: Process, level: 'warn' | 'emerg', text: string): void {
+function complain(process: Process, level: 'warn' | 'error' | 'emerg', text: string): void {
   process.error(
     `${slashDate(process.world.clock.now())} [${level}] ${process.pid}#${process.pid}: ${text}\nnginx: [${level}] ${text}\n`,
   );
@@ -154,8 +126,6 @@ async function nginxCommand(process: Process): Promise<number> {
   if (flags.includes('-t') || flags.includes('-T')) return test(process, flags.includes('-T'));
   const signalAt = flags.indexOf('-s');
   if (signalAt < 0) return nginxServer(process);
-  const { files, processes } = process.world;
-  const main = processes.get(files.isFile(PID_FILE) ? Number(files.readText(PID_FILE)) : 1);
   notice(process, 'signal process started');
   const signals: Readonly<Record<string, Signal>> = {
     quit: 'SIGQUIT',
@@ -165,8 +135,12 @@ async function nginxCommand(process: Process): Promise<number> {
   };
   const signal = signals[flags[signalAt + 1] ?? ''];
   if (!signal) return (process.error(`nginx: invalid option: "-s ${flags[signalAt + 1]}"\n`), 1);
-  if (signal === 'SIGHUP' && loaded(process, 'nginx: ') === undefined) return 1;
-  main?.kill(signal);
+  if (loaded(process, 'nginx: ') === undefined) return 1;
+  const { files, processes } = process.world;
+  const pidFile = pidFileOf(configurationOf(process));
+  if (!files.isFile(pidFile))
+    return (complain(process, 'error', `open() "${pidFile}" failed (2: No such file or directory)`), 1);
+  processes.get(Number(files.readText(pidFile)))?.kill(signal);
   return 0;
 }
 
@@ -187,14 +161,20 @@ async function test(process: Process, shows: boolean): Promise<number> {
 }
 
 function configurationFile({ argv }: Process): string {
-  const path = flag(argv, '-c') ?? CONF;
-  return path.startsWith('/') ? path : `/etc/nginx/${path}`;
+  return absolutePath(flag(argv, '-c') ?? CONF);
+}
+
+/** The directives of `-g`, and those of the file. */
+function configurationOf(process: Process): Directive[] {
+  const { files } = process.world;
+  const given = parseConfiguration(files, 'command line', flag(process.argv, '-g') ?? '');
+  return [...given, ...readConfiguration(files, configurationFile(process))];
 }
 
 /** The servers of the configuration; undefined, with nginx's complaint, when it makes no sense. */
 function loaded(process: Process, prefix: string): Server[] | undefined {
   try {
-    const configuration = readConfiguration(process.world.files, configurationFile(process));
+    const configuration = configurationOf(process);
     checkConfiguration(configuration, process.world.files);
     const ignored = new Map(ignoredDirectives(configuration).map((directive) => [directive.name, directive]));
     process.world.appRecord?.forgetSettings();
@@ -237,8 +217,8 @@ class Listeners {
   readonly #process: Process;
   readonly #open = new Map<string, { close(): void }>();
   readonly #hasWorkers: () => boolean;
-  /** By port. A certificate that changes on disk takes effect at the next reload. */
-  readonly #certificates = new Map<number, readonly string[]>();
+  /** A certificate that changes on disk takes effect at the next reload. */
+  #certificates = new Map<Server, string | undefined>();
   servers: readonly Server[];
 
   constructor(process: Process, servers: readonly Server[], hasWorkers: () => boolean) {
@@ -250,6 +230,7 @@ class Listeners {
   /** Throws when a port is taken. */
   update(servers: readonly Server[]): void {
     this.servers = servers;
+    this.#certificates = new Map(servers.map((server) => [server, certificateOf(server, this.#process.world.files)]));
     const wanted = socketsFor(servers.flatMap(({ listens }) => listens));
     for (const [socket, listener] of this.#open) {
       if (wanted.has(socket)) continue;
@@ -257,7 +238,6 @@ class Listeners {
       this.#open.delete(socket);
     }
     for (const [socket, { address, port, isTls }] of wanted) {
-      if (isTls) this.#certificates.set(port, certificatesOn(port, servers, this.#process.world.files));
       if (this.#open.has(socket)) continue;
       const accept = (connection: Connection): void =>
         void (this.#hasWorkers() ? this.#serve(connection, port, isTls) : leaveUnanswered(connection));
@@ -267,16 +247,22 @@ class Listeners {
 
   #serve(connection: Connection, port: number, isTls: boolean): Promise<void> {
     const process = this.#process;
-    const onPort = (): Server[] => this.servers.filter(({ listens }) => listens.some((one) => one.port === port));
-    return serveHttp(connection, (request) => respond(process, onPort(), request, connection), {
-      process,
-      milliseconds: 0.2,
-      ...(isTls && {
-        tls: true,
-        tlsVersions: tlsVersionsOn(port, this.servers),
-        certificates: this.#certificates.get(port),
-      }),
-    });
+    // A reload may have removed the port of a connection that is still open.
+    const accepted = serverFor(this.servers, port)!;
+    const named = (host?: string): Server => serverFor(this.servers, port, host) ?? accepted;
+    return serveHttp(
+      connection,
+      (request) => respond(process, named(request.headers['host']?.split(':')[0]), request, connection),
+      {
+        process,
+        milliseconds: 0.2,
+        ...(isTls && {
+          tls: true,
+          tlsVersions: tlsVersionsOn(port, this.servers),
+          certificateFor: (name) => this.#certificates.get(named(name)) ?? this.#certificates.get(named()),
+        }),
+      },
+    );
   }
 
   close(): void {
@@ -400,15 +386,19 @@ async function bind(process: Process, listeners: Listeners, servers: readonly Se
 }
 
 function staysInForeground(process: Process): boolean {
-  if (/\bdaemon\s+off\b/.test(process.argv.join(' '))) return true;
-  const main = readConfiguration(process.world.files, configurationFile(process));
-  return main.some(({ name, args }) => name === 'daemon' && args[0] === 'off');
+  return configurationOf(process).some(({ name, args }) => name === 'daemon' && args[0] === 'off');
 }
 
 /** The command returns while the server goes on. If it was the container's command, the container ends. */
 function daemonize(process: Process): number {
   const { world, env, cwd, stdin, stdout, stderr } = process;
-  const argv = ['/usr/sbin/nginx', '-c', configurationFile(process), '-g', 'daemon off;'];
+  const argv = [
+    '/usr/sbin/nginx',
+    '-c',
+    configurationFile(process),
+    '-g',
+    `${flag(process.argv, '-g') ?? ''}daemon off;`,
+  ];
   world.spawn(argv, { env, cwd, stdin, stdout, stderr, parent: process, background: true });
   return 0;
 }
@@ -419,20 +409,22 @@ async function nginxServer(process: Process): Promise<number> {
   const missing = await hostNotFound(process, servers);
   if (missing !== undefined) return (complain(process, 'emerg', missing), 1);
   if (!staysInForeground(process)) return daemonize(process);
-  if (process.world.user.uid !== 0)
+  const configuration = configurationOf(process);
+  const user = configuration.find(({ name }) => name === 'user');
+  if (user && process.world.user.uid !== 0)
     complain(
       process,
       'warn',
-      'the "user" directive makes sense only if the master process runs with super-user privileges, ignored in /etc/nginx/nginx.conf:2',
+      `the "user" directive makes sense only if the master process runs with super-user privileges, ignored in ${user.file}:${user.line}`,
     );
-  const workerUser = (): WorkerUser => workerUserOf(readConfiguration(process.world.files, configurationFile(process)));
-  const noPaths = preparePaths(process, workerUser());
+  const workerUser = (): WorkerUser => workerUserOf(configurationOf(process));
+  const noPaths = prepareFiles(process, configuration, workerUser());
   if (noPaths !== undefined) return (complain(process, 'emerg', noPaths), 1);
   const workers = new Workers(process);
   const listeners = new Listeners(process, servers, () => workers.areRunning);
   process.settle(3.4, 0.02);
   if (!(await bind(process, listeners, servers))) return 1;
-  const noPidFile = writePidFile(process);
+  const noPidFile = writePidFile(process, pidFileOf(configuration));
   if (noPidFile !== undefined) {
     complain(process, 'emerg', noPidFile);
     listeners.close();

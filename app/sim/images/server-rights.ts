@@ -24,9 +24,10 @@ export function isReadOnly({ world: { files } }: Process, folder: string): boole
 /**
  * Gives the folders to the server's user, as an entry point that runs as root does at every start.
  * models `find FOLDER ! -user NAME -exec chown NAME {} +`
+ * @param mayFail the entry point goes on when it cannot change an owner
  * @returns the error with which the entry point ends
  */
-export function handOver(process: Process, folders: readonly string[]): string | undefined {
+export function handOver(process: Process, folders: readonly string[], mayFail = false): string | undefined {
   const { files, capabilities, isResumed } = process.world;
   const all = files.as(ROOT);
   const id = serverIdOf(process);
@@ -40,7 +41,7 @@ export function handOver(process: Process, folders: readonly string[]): string |
       all.as({ ...ROOT, chown: capabilities.has('CHOWN') }).changeOwner(path, id, undefined, false);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      if (!isResumed) return `chown: changing ownership of '${path}': ${error.message}`;
+      if (!isResumed && !mayFail) return `chown: changing ownership of '${path}': ${error.message}`;
     }
   }
   return undefined;

@@ -6,10 +6,11 @@ import { httpUntilTold, plain } from './until-told.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from './userlands.ts';
 import { readFileVariables } from './file-variables.ts';
 import { reportNotSimulated } from '../linux/processes/not-simulated.ts';
-import { isReadOnly } from './server-rights.ts';
+import { writesPidFile } from './apache.ts';
 import { databaseSettings, hasOldEntrypoint, logIn } from './wordpress-database.ts';
 
 const ROOT = '/var/www/html';
+const RUN = '/var/run/apache2';
 const ERROR_PAGE =
   '<!DOCTYPE html>\n<html lang="en-US">\n<head>\n\t<title>Database Error</title>\n</head>\n<body id="error-page">\n\t<div class="wp-die-message"><h1>Error establishing a database connection</h1></div>\n</body>\n</html>\n';
 const CONFIG = `${ROOT}/wp-config.php`;
@@ -99,10 +100,9 @@ function apache(process: Process): Promise<number> | number {
     const { weekday, monthName, day, time, year } = dateParts(world.clock.now());
     process.error(`[${weekday} ${monthName} ${day} ${time}.000000 ${year}] ${text}\n`);
   };
-  if (isReadOnly(process, '/var/run/apache2')) {
-    notice('[core:error] [pid 1] (30)Read-only file system: AH00099: could not create /var/run/apache2/apache2.pid');
-    return 1;
-  }
+  // A volume at /var/run hides the image's folder.
+  if (!world.files.exists(RUN) && world.files.may('/var/run', 2)) world.files.makeDirectory(RUN);
+  if (!writesPidFile(process, 'apache2', `${RUN}/apache2.pid`)) return 1;
   notice(
     '[mpm_prefork:notice] [pid 1] AH00163: Apache/2.4.62 (Debian) PHP/8.2.28 configured -- resuming normal operations',
   );
@@ -148,11 +148,11 @@ export const wordpress = image({
   command: ['apache2-foreground'],
   workingDir: ROOT,
   stopSignal: 'SIGWINCH',
-  files: { ...debianFiles(), [`${ROOT}/`]: '', '/var/run/apache2/': '' },
+  files: { ...debianFiles(), [`${ROOT}/`]: '', [`${RUN}/`]: '' },
   volumes: [ROOT],
   owners: { [`${ROOT}/`]: [33, 33] },
   links: DEBIAN_LINKS,
-  modes: { ...SHARED_MODES, [`${ROOT}/`]: 0o1777 },
+  modes: { ...SHARED_MODES, [`${ROOT}/`]: 0o1777, [`${RUN}/`]: 0o1777 },
   userland: 'debian',
   packages: ['curl'],
   programs: {

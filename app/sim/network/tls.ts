@@ -24,14 +24,22 @@ export interface ClientIdentity {
   readonly certificate?: string | undefined;
 }
 
-export const helloWith = (certificate: string): Uint8Array =>
-  encoder.encode(`\u0016\u0003\u0001${Buffer.from(certificate).toString('base64')}\n`);
+/** @param host the server's name is sent along, unless it is an address. models SNI */
+export function helloWith(certificate = '', host = ''): Uint8Array {
+  const name = host === '' || isAddress(host) ? '' : ` ${host}`;
+  return encoder.encode(`\u0016\u0003\u0001${Buffer.from(certificate).toString('base64')}${name}\n`);
+}
 
 /** Splits the first bytes of a connection into the client's hello and what follows it. */
-export function readHello(first: Uint8Array): { readonly client: ClientIdentity; readonly rest: Uint8Array } {
+export function readHello(first: Uint8Array): {
+  readonly client: ClientIdentity;
+  readonly serverName: string | undefined;
+  readonly rest: Uint8Array;
+} {
   const end = Math.max(CLIENT_HELLO.length - 1, first.indexOf(10, 3));
-  const shown = Buffer.from(Buffer.from(first.subarray(3, end)).toString(), 'base64').toString();
-  return { client: { certificate: certificatesIn(shown)[0]?.toString() }, rest: first.subarray(end + 1) };
+  const [encoded = '', serverName] = Buffer.from(first.subarray(3, end)).toString().split(' ');
+  const shown = Buffer.from(encoded, 'base64').toString();
+  return { client: { certificate: certificatesIn(shown)[0]?.toString() }, serverName, rest: first.subarray(end + 1) };
 }
 
 /** The certificates in a PEM text. Keys and damaged blocks are passed over. */
@@ -66,7 +74,7 @@ export const isHandshake = (bytes: Uint8Array | undefined): boolean => bytes?.[0
 export interface ServerIdentity {
   /** PEM */
   readonly certificate: string;
-  /** Certificates for other host names. The client picks one, which stands in for SNI. */
+  /** Further certificates of a gateway, which shows the one that covers the host. The client picks it. */
   readonly alternatives?: readonly string[];
   /** Such as `1.3`; any if absent. The client compares them with its own, which stands in for negotiation. */
   readonly versions?: readonly string[] | undefined;
@@ -136,15 +144,29 @@ export function certificateFor(
   return offered.find((one) => one.checkHost(host)) ?? offered[0];
 }
 
-/** Is the certificate signed by one of these authorities, still valid, and for that host? @param authorities PEM, one after the other */
+/** Without such names, curl compares the host with the common name. Go does not. */
+export const hasAlternativeNames = ({ subjectAltName = '' }: X509Certificate): boolean =>
+  /\b(DNS|IP Address):/.test(subjectAltName);
+
+export const commonNameOf = ({ subject }: X509Certificate): string => /^CN=(.*)$/m.exec(subject)?.[1] ?? '';
+
+/**
+ * Is the certificate signed by one of these authorities, still valid, and for that host?
+ * @param authorities PEM, one after the other
+ */
 export function verifyServer(
   identity: ServerIdentity,
   host: string,
   authorities: string,
   now: number,
-): 'trusted' | 'expired' | 'unknown-issuer' | 'other-name' {
+): 'trusted' | 'only-common-name' | 'expired' | 'unknown-issuer' | 'other-name' {
   const shown = certificateFor(identity, host);
   if (!shown || !isSignedBy(shown.toString(), authorities)) return 'unknown-issuer';
   if (expiryOf(shown) < now) return 'expired';
-  return (isAddress(host) ? shown.checkIP(host) : shown.checkHost(host)) === undefined ? 'other-name' : 'trusted';
+  if (!hasAlternativeNames(shown)) {
+    const isNamed = isAddress(host) ? commonNameOf(shown) === host : shown.checkHost(host) !== undefined;
+    return isNamed ? 'only-common-name' : 'other-name';
+  }
+  const name = isAddress(host) ? shown.checkIP(host) : shown.checkHost(host, { subject: 'never' });
+  return name === undefined ? 'other-name' : 'trusted';
 }

@@ -58,8 +58,8 @@ export interface Work {
   readonly tls?: true;
   /** Such as `1.3`; any if absent. */
   readonly tlsVersions?: readonly string[] | undefined;
-  /** PEM, the default first. Without any, the server's certificate is not simulated. */
-  readonly certificates?: readonly string[] | undefined;
+  /** PEM, for the name that the client asks for. Without one, the server's certificate is not simulated. */
+  readonly certificateFor?: (serverName: string | undefined) => string | undefined;
 }
 
 /** Reads what comes first and settles whether the connection is encrypted. Undefined: the two do not understand each other. */
@@ -78,9 +78,10 @@ async function openHttp(connection: Connection, work?: Work): Promise<string | u
     return undefined;
   }
   if (!tls) return binary(first);
-  const [certificate = '', ...alternatives] = work.certificates ?? [];
-  connection.output.write(serverHello({ certificate, alternatives, protocol: 'http/1.1', versions: work.tlsVersions }));
-  return binary(readHello(first).rest);
+  const { serverName, rest } = readHello(first);
+  const certificate = work.certificateFor?.(serverName) ?? '';
+  connection.output.write(serverHello({ certificate, protocol: 'http/1.1', versions: work.tlsVersions }));
+  return binary(rest);
 }
 
 const MAX_HEAD_BYTES = 1024 * 1024;

@@ -13,6 +13,14 @@ export function startError(pod: Stored<Pod>, container: Container, message: stri
 
 function explain(pod: Stored<Pod>, container: Container, message: string, context: Investigation): Finding | undefined {
   const { name, image, command } = container;
+  const [, nested, place] = /to rootfs at "([^"]+)".*rootfs(\/\S+): read-only file system/.exec(message) ?? [];
+  // /var/run is a link to /run.
+  const holder = place && (mountAt(place, pod, container, context) ?? mountAt(`/var${place}`, pod, container, context));
+  if (holder)
+    return about(
+      pod,
+      `Volume ${holder.mount.name} is mounted read-only at ${holder.mount.mountPath}, so the container runtime cannot create the mount point ${nested} inside it. Mount the volume at a directory of its own.`,
+    );
   const target = /to rootfs at "([^"]+)".*not a directory/.exec(message)?.[1];
   const program = /exec: "([^"]+)"/.exec(message)?.[1];
   const path = target ?? program;

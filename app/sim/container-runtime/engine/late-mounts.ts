@@ -38,6 +38,7 @@ export function mountWhenLookedAt(
   if (!outcome || options.disk.inodesFree < outcome.inodes) {
     const before = layer.inodes;
     const leftOut = mountAll(files, options, world);
+    if (hasMountInReadOnlyVolume(files)) return leftOut;
     const tops = files.mounts().map(({ path }) => path.split('/')[1]!);
     if (known.size >= MOST_KINDS) known.clear();
     known.set(kind, {
@@ -58,14 +59,20 @@ export function mountWhenLookedAt(
   return [];
 }
 
+/** Whether it finds its place there depends on what the volume holds. */
+function hasMountInReadOnlyVolume(files: FileSystem): boolean {
+  const mounts = files.mounts().filter(({ path }) => !/^\/(proc|sys|dev)?(\/|$)/.test(path));
+  return mounts.some((outer) => outer.readOnly && mounts.some(({ path }) => path.startsWith(`${outer.path}/`)));
+}
+
 /** What decides whether all mounts find their places; undefined: more than their paths. */
 function kindOf({ image, config: { mounts, workingDir = '' } }: RootOptions): string | undefined {
   if (anonymousVolumePaths(image, mounts).length > 0) return undefined;
   let kind = workingDir;
-  for (const { containerPath, source, subPath, isDevice } of mounts) {
+  for (const { containerPath, source, subPath, isDevice, readOnly } of mounts) {
     const volume = source as MemoryVolume;
     if (isDevice || subPath !== undefined || volume.isOfHost) return undefined;
-    kind += `\0${isFile(volume.id) ? 'file' : ''}${containerPath}`;
+    kind += `\0${isFile(volume.id) ? 'file' : ''}${readOnly ? 'ro' : ''}${containerPath}`;
   }
   return mapKey(kind);
 }

@@ -2,7 +2,7 @@ import type { Clock } from '../../../base/clock/index.ts';
 import type { NetworkNamespace } from '../../network/network.ts';
 import type { ContainerConfig, PodSandboxConfig } from '../cri.ts';
 import type { Disk } from '../../linux/filesystem/disk.ts';
-import { FileError, FileSystem, ROOT, baseOf, parentOf } from '../../linux/filesystem/filesystem.ts';
+import { FileError, FileSystem, ROOT, baseOf, join, parentOf } from '../../linux/filesystem/filesystem.ts';
 import { FileTree } from '../../linux/filesystem/file-tree.ts';
 import { imageLayer } from '../../linux/filesystem/image-layer.ts';
 import { DirectoryNode, FileNode, LinkNode, type Inode } from '../../linux/filesystem/inode.ts';
@@ -68,6 +68,7 @@ export function mountAll(
   const root = table.root.root as DirectoryNode;
   const anonymous = machine.isBuilder ? [] : anonymousVolumes(root, all, options);
   const leftOut: string[] = [];
+  const readOnlyBinds = new Map<string, BindMount>();
   for (const mount of kernelMounts(world, kernel)) table.add(mount);
   for (const { containerPath, source } of config.mounts.filter(({ isDevice }) => isDevice))
     makeDirectory(root, all, parentOf(containerPath)).set(baseOf(containerPath), (source as MemoryVolume).root);
@@ -78,10 +79,13 @@ export function mountAll(
       leftOut.push(path);
       continue;
     }
+    checkWritable(all, bind, readOnlyBinds);
     prepare(root, all, path, node instanceof DirectoryNode, (cause) => failure(source, path, readOnly, cause));
     // A mount at /var/run lands on /run.
+    const place = all.exists(path) ? all.realPath(path) : clean(path);
+    if (readOnly) readOnlyBinds.set(place, bind);
     table.add({
-      path: all.exists(path) ? all.realPath(path) : clean(path),
+      path: place,
       root: node,
       readOnly,
       ...(isImage ? { options: 'relatime,noexec' } : {}),
@@ -167,6 +171,28 @@ function placeOf(id: string, part?: string): string {
   if (id.startsWith('host:')) return id.slice('host:'.length);
   const [uid, , , name] = id.split('/');
   return `/var/lib/kubelet/pods/${part === undefined || name === undefined ? id : `${uid}/volume-subpaths/${name}/${part}`}`;
+}
+
+/** Volumes that the kubelet fills from the API. */
+const FILLED_VOLUME = /\/kubernetes\.io~(configmap|secret|projected|downward-api)\//;
+
+/**
+ * The place of a mount cannot be made inside a read-only volume. In one that it fills, the kubelet has made it beforehand, but
+ * it compares paths as they are written, and does not know that /var/run is a link to /run.
+ * models pkg/volume/util: MakeNestedMountpoints
+ */
+function checkWritable(files: FileSystem, { path, source }: BindMount, readOnly: ReadonlyMap<string, BindMount>): void {
+  if (readOnly.size === 0 || files.exists(path)) return;
+  let missing = clean(path);
+  while (!files.exists(parentOf(missing))) missing = parentOf(missing);
+  const holder = readOnly.get(files.mountOf(parentOf(missing)).path);
+  if (!holder || !files.isDirectory(parentOf(missing))) return;
+  const isVolume = source.startsWith('/');
+  if (isVolume && FILLED_VOLUME.test(holder.source) && path.startsWith(`${clean(holder.path)}/`)) return;
+  const place = join(files.realPath(parentOf(missing)), baseOf(missing));
+  throw new MountFailed(
+    `error mounting ${JSON.stringify(source)} to rootfs at ${JSON.stringify(path)}: create mountpoint for ${path} mount: make mountpoint ${JSON.stringify(path)}: mkdirat rootfs${place}: read-only file system`,
+  );
 }
 
 /** The place of a mount must be there and of the same kind. Written below the rights of anybody: it is the runtime's work. */

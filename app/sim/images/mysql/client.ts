@@ -1,4 +1,4 @@
-import { DialError, type SocketInfo } from '../../network/network.ts';
+import { DialError } from '../../network/network.ts';
 import type { Connection } from '../../machinery/streams.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { readAll, readLine } from '../../userland/tools/input.ts';
@@ -63,7 +63,7 @@ export async function readOptions(process: Process): Promise<Options> {
     password: password ?? process.env['MYSQL_PWD'],
     database: values['database'] ?? operands[0],
     host: values['host'] ?? process.env['MYSQL_HOST'],
-    port: Number(values['port'] ?? 3306),
+    port: Number(values['port'] ?? (process.env['MYSQL_TCP_PORT'] || 3306)),
     script: values['execute'],
     hasNames: !flags.has('-N') && !flags.has('--skip-column-names'),
     asTable: flags.has('-t') || flags.has('--table'),
@@ -88,6 +88,10 @@ export class MysqlError extends Error {
   }
 }
 
+/** Stands for the Unix socket, through which a local client needs no port. */
+export const localServerPort = ({ network }: Process['world']): number | undefined =>
+  network.sockets.find(({ state, process }) => state === 'LISTEN' && /^(mysqld|mariadbd)$/.test(process))?.local.port;
+
 /** A connection that has been let in. */
 export class MysqlConnection {
   readonly #connection: Connection;
@@ -99,8 +103,8 @@ export class MysqlConnection {
   /** Throws {@link MysqlError} with the client's words. */
   static async open({ world }: Process, { host, port, user, password, database }: Options): Promise<MysqlConnection> {
     const isLocal = host === undefined || host === 'localhost';
-    const listens = ({ state, local }: SocketInfo): boolean => state === 'LISTEN' && local.port === port;
-    if (isLocal && !world.network.sockets.some(listens))
+    const reached = isLocal ? localServerPort(world) : port;
+    if (reached === undefined)
       throw new MysqlError(
         2002,
         'HY000',
@@ -108,7 +112,7 @@ export class MysqlConnection {
       );
     let connection: Connection;
     try {
-      connection = await world.network.dial(isLocal ? '127.0.0.1' : host, port);
+      connection = await world.network.dial(isLocal ? '127.0.0.1' : host, reached);
     } catch (error) {
       if (!(error instanceof DialError)) throw error;
       throw error.code === 'ENOTFOUND'

@@ -10,8 +10,8 @@ import { serveUntilTold } from '../until-told.ts';
 import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from '../userlands.ts';
 import { tryLock } from '../sql/data-lock.ts';
 import { waitForLock } from './lock.ts';
-import { mysql } from './client.ts';
-import { warnOfReplication } from './settings.ts';
+import { localServerPort, mysql } from './client.ts';
+import { settingsOf, warnOfReplication } from './settings.ts';
 import { mysqladmin, mysqldump } from './tools.ts';
 import { halfUserWarning, initializeRefusal, reportIgnoredVariables, variablesRefusal } from './first-start.ts';
 import { createSystemDatabase, prepareDirectories, SOCKETS, writeRefusal } from './rights.ts';
@@ -153,6 +153,7 @@ async function serve(process: Process): Promise<number> {
   if (refusal) return (process.error(`${stamp(process)} [ERROR] ${refusal}\n`), 1);
   warnOfReplication(process);
   const version = versionOf(process);
+  const port = Number(settingsOf(process).get('port') ?? (process.env['MYSQL_TCP_PORT'] || 3306));
   const system = (code: string, text: string): void =>
     process.error(
       `${stamp(process).replace(' ', 'T').replace('+00:00', '.000000Z')} 0 [System] [${code}] [Server] ${text}\n`,
@@ -165,12 +166,12 @@ async function serve(process: Process): Promise<number> {
   if (storeOf(process).isNew) return failWithoutData(process);
   system(
     'MY-010931',
-    `/usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: 3306  MySQL Community Server - GPL.`,
+    `/usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${port}  MySQL Community Server - GPL.`,
   );
   process.settle(370, 6);
   const exit = serveUntilTold(
     process,
-    3306,
+    port,
     (connection) => void serveClient(process, connection),
     () => {
       system('MY-013172', `Received SHUTDOWN from user <via user signal>. Shutting down mysqld (Version: ${version}).`);
@@ -227,7 +228,7 @@ export const mysqlImage = image({
 
 /** The probe that MariaDB's image brings. A server that listens has also initialized InnoDB. */
 const healthCheck = onlyOptions(/^--(connect|innodb_initialized|su-mysql|no-defaults)$/, ({ world }) =>
-  Number(!world.network.sockets.some(({ state, local }) => state === 'LISTEN' && local.port === 3306)),
+  Number(localServerPort(world) === undefined),
 );
 
 /** The same server under its other name, with tools that are called after it. */

@@ -2,7 +2,7 @@
 import type { Process } from '../../linux/processes/process.ts';
 import { handOver, isReadOnly, keepsEarlierRights, switchUser } from '../server-rights.ts';
 import { settingsOf } from './settings.ts';
-import { DATA } from './users.ts';
+import { DATA, isMariaDb } from './users.ts';
 
 export const SOCKETS = '/var/run/mysqld';
 /** The server closes each database's folder to others. Here this one stands for them all, and is empty. */
@@ -16,7 +16,7 @@ const USE = 0o7;
  */
 export function prepareDirectories(process: Process, note: (text: string) => void): string | undefined {
   if (process.world.user.uid !== 0 || keepsEarlierRights(process)) return undefined;
-  const refusal = handOver(process, settingsOf(process).has('socket') ? [DATA] : [DATA, SOCKETS]);
+  const refusal = handOver(process, settingsOf(process).has('socket') ? [DATA] : [DATA, SOCKETS], isMariaDb(process));
   if (refusal) return refusal;
   note("Switching to dedicated user 'mysql'");
   return switchUser(process, 'mysql');

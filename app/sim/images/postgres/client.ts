@@ -5,6 +5,7 @@ import { readAll, readLine, toolName } from '../../userland/tools/input.ts';
 import type { Rows, SqlResult } from '../sql/session.ts';
 import { statementsOf } from '../sql/statements.ts';
 import type { Catalogue } from './catalogue.ts';
+import { ConnectionStringError, targetOf } from './connection-string.ts';
 import { releaseOf, type Greeting, type Reply } from './session.ts';
 import { notSimulatedOption } from '../../userland/tools/real-flags.ts';
 
@@ -12,7 +13,9 @@ export interface Options {
   host: string | undefined;
   port: number;
   user: string;
+  password: string | undefined;
   database: string | undefined;
+  readonly defaultDatabase: string | undefined;
   readonly commands: string[];
   file: string | undefined;
   bare: boolean;
@@ -33,7 +36,9 @@ export function readOptions(process: Process): Options {
     host: env['PGHOST'],
     port: Number(env['PGPORT'] ?? 5432),
     user: env['PGUSER'] ?? 'root',
-    database: env['PGDATABASE'],
+    password: env['PGPASSWORD'],
+    database: undefined,
+    defaultDatabase: env['PGDATABASE'],
     commands: [],
     file: undefined,
     bare: false,
@@ -105,6 +110,17 @@ export function readOptions(process: Process): Options {
   return options;
 }
 
+/** Where a tool connects. The name of its database may be a URL, which overrides the other options. @throws PostgresError */
+export function withTarget(options: Options): Options & { database: string } {
+  const named = options.database ?? options.operands[0];
+  try {
+    const merged = { ...options, database: undefined, ...(named ? targetOf(named) : {}) };
+    return { ...merged, database: merged.database ?? options.defaultDatabase ?? merged.user };
+  } catch (error) {
+    throw error instanceof ConnectionStringError ? new PostgresError(error.message) : error;
+  }
+}
+
 export class PostgresError extends Error {
   /** `LINE 1: …` with a mark under the place. */
   readonly place: string;
@@ -127,9 +143,8 @@ export class PostgresConnection {
   /** Throws {@link PostgresError} with the words of libpq. */
   static async open(
     process: Process,
-    { host, port, user }: Pick<Options, 'host' | 'port' | 'user'>,
+    { host, port, user, password }: Pick<Options, 'host' | 'port' | 'user' | 'password'>,
     database: string,
-    password = process.env['PGPASSWORD'],
   ): Promise<PostgresConnection> {
     const { network } = process.world;
     const isLocal = host === undefined || host === '' || host.startsWith('/');
@@ -159,12 +174,8 @@ export class PostgresConnection {
       throw new PostgresError(`connection to server ${place} failed: FATAL:  ${reply.message}`);
     if (!process.tty)
       throw new PostgresError(`connection to server ${place} failed: fe_sendauth: no password supplied`);
-    return PostgresConnection.open(
-      process,
-      { host, port, user },
-      database,
-      await askPassword(process, `Password for user ${user}: `),
-    );
+    const typed = await askPassword(process, `Password for user ${user}: `);
+    return PostgresConnection.open(process, { host, port, user, password: typed }, database);
   }
 
   /** How the last statement left the transaction: part of the prompt. */
@@ -217,25 +228,10 @@ async function askPassword(process: Process, prompt: string): Promise<string> {
 
 /** psql: statements and backslash commands from -c, a file, standard input, or a person. models src/bin/psql */
 export async function psql(process: Process): Promise<number> {
-  const options = readOptions(process);
-  const url = /^postgres(?:ql)?:\/\/(?:([^:@/]+)(?::([^@]*))?@)?([^:/]+)(?::(\d+))?\/?(\w*)/.exec(
-    options.operands[0] ?? '',
-  );
-  if (url)
-    Object.assign(options, {
-      user: url[1] ?? options.user,
-      host: url[3],
-      port: Number(url[4] ?? options.port),
-      database: url[5] || undefined,
-    });
-  const password = url?.[2] ?? process.env['PGPASSWORD'];
+  const given = readOptions(process);
   try {
-    const connection = await PostgresConnection.open(
-      process,
-      options,
-      options.database ?? (url ? undefined : options.operands[0]) ?? options.user,
-      password,
-    );
+    const options = withTarget(given);
+    const connection = await PostgresConnection.open(process, options, options.database);
     return await new Psql(process, options, connection).run();
   } catch (error) {
     if (!(error instanceof PostgresError)) throw error;
@@ -402,12 +398,8 @@ class Psql {
 
   async #connect(database: string): Promise<number> {
     try {
-      const next = await PostgresConnection.open(
-        this.#process,
-        this.#options,
-        database,
-        this.#connection.greeting.password,
-      );
+      const { password } = this.#connection.greeting;
+      const next = await PostgresConnection.open(this.#process, { ...this.#options, password }, database);
       this.#connection.close();
       this.#connection = next;
       this.#process.print(`You are now connected to database "${database}" as user "${next.greeting.user}".\n`);

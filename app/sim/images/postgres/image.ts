@@ -29,10 +29,11 @@ import {
   renumberEarlierData,
   SOCKETS,
   startRefusal,
+  unknownUserRefusal,
 } from './rights.ts';
 import { SERVER_ID, unlessExcused } from '../server-rights.ts';
 import { DATA, ownerOf, rolesOf } from './roles.ts';
-import { buildOf, serveClient, sessionOf, storeOf, versionOf, wordsOf } from './session.ts';
+import { buildOf, portOf, serveClient, sessionOf, storeOf, versionOf, wordsOf } from './session.ts';
 import { claimDataDirectory } from './second-server.ts';
 import { postgresTools } from './tools.ts';
 import { readFileVariables } from '../file-variables.ts';
@@ -107,6 +108,7 @@ async function entrypoint(process: Process): Promise<number> {
     const folder = dataDirectoryOf(process);
     if (!process.world.files.isDirectory(folder)) process.world.files.makeDirectories(folder, 0o700);
     const refusal =
+      unknownUserRefusal(process) ??
       superuserRefusal(ownerOf(process)) ??
       accessRefusal(process) ??
       notEmptyRefusal(process) ??
@@ -193,9 +195,10 @@ function serve(process: Process): Promise<number> | number {
   const refusal =
     versionRefusal(process) ?? unlessExcused(process, startRefusal(process)) ?? claimDataDirectory(process);
   if (refusal) return (log(process, 1, refusal), 1);
+  const port = portOf(process);
   log(process, 1, `starting ${buildOf(process)}`);
-  log(process, 1, 'listening on IPv4 address "0.0.0.0", port 5432');
-  log(process, 1, 'listening on Unix socket "/var/run/postgresql/.s.PGSQL.5432"');
+  log(process, 1, `listening on IPv4 address "0.0.0.0", port ${port}`);
+  log(process, 1, `listening on Unix socket "/var/run/postgresql/.s.PGSQL.${port}"`);
   const before = controlOf(process);
   if (before.state === 'shut down') log(process, 28, `database system was shut down at ${before.at}`);
   else {
@@ -208,7 +211,7 @@ function serve(process: Process): Promise<number> | number {
   process.settle(38, 1);
   return serveUntilTold(
     process,
-    5432,
+    port,
     (connection) => void serveClient(process, connection, (text) => log(process, 60, text)),
     (signal) => {
       log(process, 1, signal === 'SIGTERM' ? 'received smart shutdown request' : 'received fast shutdown request');

@@ -58,6 +58,14 @@ export function prepareDirectories(process: Process): string | undefined {
   return handOver(process, [folder, SOCKETS]) ?? switchUser(process, 'postgres');
 }
 
+/** initdb needs a name for its user. The entry point makes one up, in a temporary file. */
+export function unknownUserRefusal(process: Process): string | undefined {
+  const { files, user } = process.world;
+  if (isBitnami(process) || !isReadOnly(process, '/tmp') || files.readText('/etc/passwd').includes(`:x:${user.uid}:`))
+    return undefined;
+  return 'mktemp: failed to create file via template ‘/tmp/tmp.XXXXXXXXXX’: Read-only file system';
+}
+
 /** models src/bin/initdb/initdb.c: create_data_directory */
 export function accessRefusal(process: Process): string | undefined {
   const folder = dataDirectoryOf(process);

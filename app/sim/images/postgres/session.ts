@@ -152,7 +152,7 @@ function execute(process: Process, sql: string, greeting: Greeting, transaction:
   const settings: Readonly<Record<string, string>> = {
     server_version: versionOf(process),
     max_connections: '100',
-    port: '5432',
+    port: String(portOf(process)),
     data_directory: process.env['PGDATA'] ?? DATA,
     hba_file: `${process.env['PGDATA'] ?? DATA}/pg_hba.conf`,
     shared_buffers: '128MB',
@@ -201,6 +201,11 @@ function failureOf(process: Process, sql: string, error: unknown): Reply {
         : undefined;
   const at = near === undefined ? -1 : sql.toLowerCase().lastIndexOf(near.toLowerCase());
   return { kind: 'error', message: wordsOf(error), ...(at >= 0 ? { at } : {}) };
+}
+
+/** `-p 5433`, `-c port=5433`, `--port=5433`, or else PGPORT. */
+export function portOf({ argv, env }: Process): number {
+  return Number(/(?:^| )(?:-p ?|-c ?port=|--port=)(\d+)/.exec(argv.join(' '))?.[1] ?? (env['PGPORT'] || 5432));
 }
 
 export function versionOf({ world }: Process): string {

@@ -1,16 +1,16 @@
 import type { Process } from '../../linux/processes/process.ts';
 import { observed } from '../../userland/tools/network/observed.ts';
-import { PostgresConnection, PostgresError, readOptions, type Options } from './client.ts';
+import { PostgresConnection, PostgresError, readOptions, withTarget, type Options } from './client.ts';
 
 /** Runs a tool's work on a connection; what goes wrong is told under the tool's name. */
 async function connected(
   process: Process,
-  options: Options,
-  database: string,
+  given: Options,
   work: (connection: PostgresConnection) => Promise<void>,
 ): Promise<number> {
   try {
-    const connection = await PostgresConnection.open(process, options, database);
+    const options = withTarget(given);
+    const connection = await PostgresConnection.open(process, options, options.database);
     await work(connection);
     connection.close();
     return 0;
@@ -25,7 +25,7 @@ const change =
   (process: Process): Promise<number> => {
     const options = readOptions(process);
     const name = options.operands[0] ?? options.user;
-    return connected(process, options, 'postgres', async (connection) => {
+    return connected(process, { ...options, database: 'postgres' }, async (connection) => {
       await connection.run(`${verb} DATABASE "${name}"`).catch((error: unknown) => {
         throw error instanceof PostgresError
           ? new PostgresError(`database ${verb === 'CREATE' ? 'creation' : 'removal'} failed: ERROR:  ${error.message}`)
@@ -40,12 +40,14 @@ const quoted = (value: string | null): string =>
 /** Statements that make the tables again. models src/bin/pg_dump, with --inserts */
 function dump(process: Process): Promise<number> {
   const options = readOptions(process);
-  return connected(process, options, options.database ?? options.operands[0] ?? options.user, async (connection) => {
+  return connected(process, options, async (connection) => {
     process.print('--\n-- PostgreSQL database dump\n--\n\n');
     let [constraints, foreignKeys] = ['', ''];
     for (const [name] of await connection.list({ list: 'tables' })) {
       const [[create, insert, own, foreign] = []] = await connection.list({ list: 'dump', of: name! });
-      process.print(`--\n-- Name: ${name}; Type: TABLE; Schema: public; Owner: ${options.user}\n--\n\n${create}\n\n`);
+      process.print(
+        `--\n-- Name: ${name}; Type: TABLE; Schema: public; Owner: ${connection.greeting.user}\n--\n\n${create}\n\n`,
+      );
       const result = await connection.run(`SELECT * FROM "${name}"`);
       if (result.kind === 'rows')
         for (const row of result.rows.rows) process.print(`${insert} VALUES (${row.map(quoted).join(', ')});\n`);
@@ -60,9 +62,16 @@ function dump(process: Process): Promise<number> {
 }
 
 async function isReady(process: Process): Promise<number> {
-  const { host, port, quiet } = readOptions(process);
+  let options: Options;
+  try {
+    options = withTarget(readOptions(process));
+  } catch (error) {
+    if (!(error instanceof PostgresError)) throw error;
+    return (process.error(`pg_isready: error: ${error.message}\n`), 3);
+  }
+  const { host, port, quiet } = options;
   const { network } = process.world;
-  const isLocal = host === undefined || host === '';
+  const isLocal = host === undefined || host === '' || host.startsWith('/');
   const isUp = isLocal
     ? network.sockets.some(({ state, local }) => state === 'LISTEN' && local.port === port)
     : await network.dial(host, port).then(

@@ -58,12 +58,13 @@ async function exchange(
   const connection = await process.world.network.dial(await addressOf(process, host), port, signal);
   try {
     if (scheme === 'https') {
-      const identity = await startTls(connection, clientCertificate ? helloWith(clientCertificate) : undefined);
+      const identity = await startTls(connection, helloWith(clientCertificate, host));
       const verdict =
         authorities === undefined ? 'trusted' : verifyServer(identity, host, authorities, process.world.clock.now());
       const failure = 'tls: failed to verify certificate: x509: certificate';
       if (verdict === 'unknown-issuer') return `${failure} signed by unknown authority`;
       if (verdict === 'expired') return `${failure} has expired or is not yet valid`;
+      if (verdict === 'only-common-name') return `${failure} relies on legacy Common Name field, use SANs instead`;
       if (verdict === 'other-name') return `${failure} is not valid for ${host}`;
     }
     const body = Buffer.from(text);

@@ -33,9 +33,13 @@ const names = new x509.SubjectAlternativeNameExtension([
 ]);
 const SETUP = `echo '${await signedByShop(SHOP, [names])}' > /shop.crt
   echo '${await signedByShop('CN=blog.test', [])}' > /etc/nginx/blog.crt
+  echo '${await signedByShop('CN=127.0.0.1', [])}' > /etc/nginx/local.crt
   echo 'ssl_certificate /shop.crt;
     server { listen 443 ssl; return 200; }
     server { listen 443 ssl; server_name blog.test; ssl_certificate blog.crt; return 200; }
+    server { listen 443 ssl; server_name old.shop.test; ssl_certificate blog.crt; return 200; }
+    server { listen 445 ssl; return 200; }
+    server { listen 445 ssl default_server; ssl_certificate local.crt; return 200; }
     server { listen 444 ssl; ssl_certificate /etc/hosts; return 200; }' > /etc/nginx/conf.d/default.conf
   nginx; sleep 1`;
 const CURL = "curl -sS --resolve '*:443:127.0.0.1'";
@@ -68,6 +72,11 @@ it.each([
   ['-v https://a.shop.test', /\(#0\)\ncurl: \(60\) SSL certificate problem: self-signed certificate\n/],
   ['https://blog.test', /^curl: \(60\) SSL certificate problem: unable to get local issuer/],
   ['--cacert /shop.crt https://blog.test', /^$/],
+  [
+    '--cacert /shop.crt https://old.shop.test',
+    /subject name 'blog.test' does not match target host name 'old.shop.test'/,
+  ],
+  ['-v --cacert /shop.crt https://127.0.0.1:445', /common name: 127.0.0.1 \(matched\)/],
   ['-kv https://localhost:444', /\[simulator\] This server's own certificate is not simulated/],
 ])('curl %s', async (rest, expected) => {
   expect(await errorsOf(`${CURL} ${rest}`)).toMatch(expected);

@@ -35,7 +35,7 @@ export function certificateLines(
 }
 
 function matchOf(certificate: X509Certificate, host: string): string {
-  if (isAddress(host)) return `subjectAltName: host "${host}" matched cert's IP address!`;
+  if (isAddress(host) && certificate.checkIP(host)) return `subjectAltName: host "${host}" matched cert's IP address!`;
   const name = certificate.checkHost(host, { subject: 'never' });
   return name ? `subjectAltName: host "${host}" matched cert's "${name}"` : `common name: ${host} (matched)`;
 }

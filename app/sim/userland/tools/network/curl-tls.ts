@@ -4,6 +4,8 @@ import type { Url } from '../../../machinery/network/http-client.ts';
 import type { Connection } from '../../../machinery/streams.ts';
 import {
   certificateFor,
+  commonNameOf,
+  hasAlternativeNames,
   certificatesIn,
   helloWith,
   isKeyOf,
@@ -28,7 +30,7 @@ const OPENSSL = 'OpenSSL/3.0.20';
 /** Words of OpenSSL's cipher lists that stand for many ciphers. */
 const CIPHER_GROUP = /^(ALL|DEFAULT|HIGH)\b/;
 
-type Verdict = ReturnType<typeof verifyServer>;
+type Verdict = Exclude<ReturnType<typeof verifyServer>, 'only-common-name'>;
 
 /** Each sets curl's lowest version. */
 export const TLS_VERSION_FLAGS = ['tlsv1', ...VERSIONS.map((version) => `tlsv${version}`)];
@@ -41,14 +43,16 @@ export async function secure(
   connection: Connection,
 ): Promise<ServerIdentity['protocol']> {
   const ciphers = ciphersOf(given);
-  const identity = await startTls(connection, helloOf(process, given)).catch((error: unknown) => {
-    if (!(error instanceof TlsAlert)) throw error;
-    const alert =
-      error.code === UNKNOWN_CA
-        ? '0A000418:SSL routines::tlsv1 alert unknown ca'
-        : '0A00045C:SSL routines::tlsv13 alert certificate required';
-    throw new CurlError(56, `OpenSSL SSL_read: ${OPENSSL}: error:${alert}, errno 0`);
-  });
+  const identity = await startTls(connection, helloWith(clientCertificate(process, given), host)).catch(
+    (error: unknown) => {
+      if (!(error instanceof TlsAlert)) throw error;
+      const alert =
+        error.code === UNKNOWN_CA
+          ? '0A000418:SSL routines::tlsv1 alert unknown ca'
+          : '0A00045C:SSL routines::tlsv13 alert certificate required';
+      throw new CurlError(56, `OpenSSL SSL_read: ${OPENSSL}: error:${alert}, errno 0`);
+    },
+  );
   const version = sharedVersion(given, identity.versions);
   if (!version) throw new CurlError(35, `${OPENSSL}: error:0A00042E:SSL routines::tlsv1 alert protocol version`);
   if (version === '1.2' && identity.ciphers && !identity.ciphers.some((cipher) => ciphers?.includes(cipher) ?? true))
@@ -70,7 +74,7 @@ function readIfThere(process: Process, name: string): string | undefined {
 }
 
 /** Undefined: no client certificate is asked for. */
-function helloOf(process: Process, given: Options): Uint8Array | undefined {
+function clientCertificate(process: Process, given: Options): string | undefined {
   const name = given.value('E');
   if (name === undefined) return undefined;
   const text = readIfThere(process, name);
@@ -85,7 +89,7 @@ function helloOf(process: Process, given: Options): Uint8Array | undefined {
   const keyName = given.value('key') ?? name;
   if (!isKeyOf(certificate, readIfThere(process, keyName) ?? ''))
     throw new CurlError(58, `unable to set private key file: '${keyName}' type PEM`);
-  return helloWith(certificate);
+  return certificate;
 }
 
 /** Undefined: any. */
@@ -109,13 +113,17 @@ function verify(process: Process, given: Options, host: string, identity: Server
   const chosen = given.value('cacert');
   const authorities = readIfThere(process, chosen ?? BUNDLE);
   if (chosen && authorities === undefined) throw new CurlError(77, `error setting certificate file: ${chosen}`);
-  return verifyServer(identity, host, authorities ?? '', process.world.clock.now());
+  const verdict = verifyServer(identity, host, authorities ?? '', process.world.clock.now());
+  return verdict === 'only-common-name' ? 'trusted' : verdict;
 }
 
 function notVerified(found: Exclude<Verdict, 'trusted'>, host: string, certificate?: X509Certificate): CurlError {
   const isOwnIssuer = certificate !== undefined && isSelfSigned(certificate);
   const problem = {
-    'other-name': `SSL: no alternative certificate subject name matches target host name '${host}'`,
+    'other-name':
+      certificate && !hasAlternativeNames(certificate)
+        ? `SSL: certificate subject name '${commonNameOf(certificate)}' does not match target host name '${host}'`
+        : `SSL: no alternative certificate subject name matches target host name '${host}'`,
     'unknown-issuer': `SSL certificate problem: ${isOwnIssuer ? 'self-signed certificate' : 'unable to get local issuer certificate'}`,
     expired: 'SSL certificate problem: certificate has expired',
   }[found];
