@@ -23,6 +23,16 @@ it.each([
     'create table t (a inet); insert into t values (1)',
     /^WARNING: {2}the SQL type inet is not simulated/,
   ],
+  [
+    'postgres:17',
+    'create table t (a numeric(5, 99999999), b char(99999999))',
+    /numeric.* not simulated.*char.* not simulated/s,
+  ],
+  [
+    'postgres:17',
+    `create table t (a numeric); insert into t values (1e999); ${'update t set a = a * a;'.repeat(8)}`,
+    /^ERROR: {2}value overflows numeric format\n$/,
+  ],
   ['mysql:8', 'create table t (a blob)', /^Orrery: the SQL type blob is not simulated/],
   ['postgres:17', "create table t (a text check (a ~ '@'))", /CHECK constraint is not simulated.*not enforced/],
   ['postgres:17', 'create table t (a int, check (sqrt(a) > 1))', /CHECK constraint is not simulated/],

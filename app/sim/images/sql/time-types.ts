@@ -45,7 +45,7 @@ export function timeType(type: string, precision: number | undefined, dialect: D
       if (name === 'date') return written.slice(0, 10);
       const [sign, hours, minutes = '0'] = parts.slice(8);
       const offsetMs = sign && (hasZone || !isPostgres) ? Number(`${sign}60000`) * (60 * +hours! + +minutes) : 0;
-      const digits = precision ?? (isPostgres ? 6 : 0);
+      const digits = Math.min(6, precision ?? (isPostgres ? 6 : 0));
       // MariaDB cuts decimals off, and the others round them.
       const [carry, decimals = ''] = Number(dialect === 'mariadb' ? `0${fraction.slice(0, digits + 1)}` : fraction)
         .toFixed(digits)

@@ -41,6 +41,10 @@ const INTEGERS: readonly (readonly [names: RegExp, bits: bigint, name: string])[
 /** MySQL's texts are limited in bytes. The larger ones hold more than a simulated database does. */
 const TEXT_BYTES: Readonly<Record<string, number>> = { tinytext: 255, text: 65_535 };
 
+/** Beyond these, one padded value would take too much memory. */
+const MOST_PADDING = 65_535;
+const MOST_SCALE = 1_000;
+
 /** Undefined: the type is not simulated, and its column takes any text. */
 export function typeOf(text: string, dialect: Dialect): SqlType | undefined {
   const isPostgres = dialect === 'postgres';
@@ -51,6 +55,7 @@ export function typeOf(text: string, dialect: Dialect): SqlType | undefined {
     .trim();
   const [size, scale] = /\((\s*\d[\d\s,]*)\)/.exec(text)?.[1]!.split(',').map(Number) ?? [];
   if (isPostgres && /^((tiny|medium|long)(int|text)|datetime|double)$/.test(name)) return undefined;
+  if ((scale ?? 0) > MOST_SCALE || (!name.includes('var') && (size ?? 0) > MOST_PADDING)) return undefined;
   if (isPostgres && /^bool(ean)?$/.test(name)) return BOOLEAN;
   if (!isPostgres && name === 'serial') return integerType('bigint', 64n, true);
   const integer = INTEGERS.find(([names]) => names.test(name));

@@ -1,6 +1,6 @@
 // How values are compared and computed with.
 import { add, compareNumbers, divide, isNumber, multiply, remainder, subtract } from './decimal.ts';
-import { divisionByZero, invalidValue, type Cell } from './refusals.ts';
+import { divisionByZero, invalidValue, outOfRange, type Cell } from './refusals.ts';
 import type { Dialect, Value } from './schema.ts';
 import type { Family } from './types.ts';
 
@@ -35,6 +35,9 @@ export function asNumber(value: string, dialect: Dialect): string {
 
 export type Sign = '+' | '-' | '*' | '/' | '%';
 
+/** PostgreSQL's limit before the decimal point. */
+const MOST_DIGITS = 131_072;
+
 const EXACT = { '+': add, '-': subtract, '*': multiply, '/': divide, '%': remainder };
 const FLOATING: Readonly<Record<Sign, (a: number, b: number) => number>> = {
   '+': (a, b) => a + b,
@@ -51,6 +54,7 @@ export function calculate(sign: Sign, left: string, right: string, dialect: Dial
     if (dialect === 'postgres') throw divisionByZero();
     return null;
   }
+  if (a.length + b.length > MOST_DIGITS) throw outOfRange(NO_CELL, 'value overflows numeric format');
   if (family === 'float') return String(FLOATING[sign](Number(a), Number(b)));
   const isWhole = family !== 'decimal' && !/[.e]/i.test(a + b);
   return sign === '/' && isWhole && dialect === 'postgres' ? String(BigInt(a) / BigInt(b)) : EXACT[sign](a, b, dialect);
