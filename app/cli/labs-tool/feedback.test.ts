@@ -162,6 +162,14 @@ test.each([
   expect((await told())[0]).toMatch(sentence);
 });
 
+test('a lookup that no DNS server takes names their Service', async () => {
+  await open({ checks: [REQUEST] });
+  await startClientAndWeb();
+  const patch = { kind: 'Deployment', metadata: { name: 'coredns', namespace: 'kube-system' }, spec: { replicas: 0 } };
+  await act([{ patch }], bench.run.context());
+  expect((await told())[0]).toMatch(/port 53 of Service `kube-dns` on `worker-\d` has no endpoint for the DNS lookup/);
+});
+
 test('a step that holds something back keeps to the symptom of a request', async () => {
   await open({ checks: [REQUEST], holdsBack: ['explanations'] });
   await startClientAndWeb();

@@ -1,7 +1,7 @@
 // Where a check's request ended, from the record of its own packets. Only the simulator keeps one.
 import { openingsOf } from '../../cluster/descriptions/network.ts';
 import type { ConnectionAttempt, RequestRecord } from '../../cluster/visitors.ts';
-import type { NetworkPolicy, Pod, Stored } from '../../contracts/k8s/index.ts';
+import type { NetworkPolicy, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
 import { isFinished } from '../../explain/objects/pods.ts';
 import { isolates, type Direction } from '../../explain/why/causes/network-policies.ts';
 import type { CheckContext } from '../checks/check.ts';
@@ -69,20 +69,27 @@ async function denial(hop: Hop, direction: Direction, subject: string, context: 
   return `A NetworkPolicy dropped ${subject} ${place}. ${policies}`.trim();
 }
 
+/** Behind an app, the Service is not the one in the request's URL, and its address would tell the learner nothing. */
+async function dialledBy({ dialled, port }: Hop, context: CheckContext): Promise<string> {
+  const services = (await listObjects({ kind: 'Service' }, context).catch(() => [])) as readonly Stored<Service>[];
+  const service = services.find(({ spec }) => spec?.clusterIP === dialled);
+  return service ? `port ${port} of Service ${code(service.metadata.name)}` : code(`${dialled}:${port}`);
+}
+
 /** Undefined if it arrived. @param subject what was sent */
 async function lossOf(hop: Hop, subject: string, context: CheckContext): Promise<string | undefined> {
-  const { dialled, port, ruleNode } = hop;
+  const { ruleNode } = hop;
   switch (hop.outcome) {
     case 'egress-denied':
       return denial(hop, 'egress', subject, context);
     case 'ingress-denied':
       return denial(hop, 'ingress', subject, context);
     case 'no-endpoints':
-      return `The Service rule for ${code(`${dialled}:${port}`)} on ${code(ruleNode ?? '')} has no endpoint for ${subject}.`;
+      return `The rule for ${await dialledBy(hop, context)} on ${code(ruleNode ?? '')} has no endpoint for ${subject}.`;
     case 'no-host':
       return ruleNode
         ? `A Service rule on ${code(ruleNode)} sent ${subject} to an address that no running Pod has.`
-        : `No Service rule or Pod took ${subject} to ${code(`${dialled}:${port}`)}.`;
+        : `No Service rule or Pod took ${subject} to ${await dialledBy(hop, context)}.`;
     case 'refused':
       return `Nothing accepted ${subject} at ${destinationOf(hop)}.`;
     case 'lost':
@@ -122,6 +129,8 @@ export async function requestEnd(
   if (!sentence) return undefined;
   // A denial names the sender itself.
   const reached =
-    isPassedOn && !last.outcome.endsWith('-denied') ? `It reached ${nameOf(from)}, which connected onward. ` : '';
+    isPassedOn && !last.outcome.endsWith('-denied')
+      ? `It reached ${nameOf(from)}, which tried to connect onward. `
+      : '';
   return { sentence: reached + sentence, serviceSays: SERVICE_SAYS[last.outcome] };
 }
