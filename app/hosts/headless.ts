@@ -1,5 +1,5 @@
-// `npm run cluster`: the simulated cluster alone, in the foreground. Prints one JSON line when nodes are Ready; SIGTERM and
-// SIGINT stop it cleanly.
+// `npm run cluster`: the simulated cluster alone, in the foreground. Prints one JSON line when nodes are Ready; SIGTERM,
+// SIGINT and SIGHUP stop it cleanly.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -157,6 +157,8 @@ async function main(): Promise<void> {
     `${JSON.stringify({ ready: true, server, kubeconfig: file, startMs: Math.round(Date.now() - startedAt) })}\n`,
   );
   await new Promise<void>((resolve) => {
+    // A terminal that closes sends SIGHUP twice, and the second must not interrupt the saving.
+    process.on('SIGHUP', () => resolve());
     for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => resolve());
   });
   labServer?.dispose();

@@ -6,6 +6,7 @@ export const BUDGETS = {
   start: { startMs: { most: 1_000 }, clusterMs: { most: 300 }, kubectlMs: { most: 1_000 } },
   planes: { installRatio: { most: 2 }, openRatio: { most: 2 }, idleCpuRatio: { most: 2 } },
   saved: { savedGrowthTimes: { most: 12 }, openGrowthTimes: { most: 12 } },
+  disks: { timeGrowthTimes: { most: 1.5 }, savedGrowthTimes: { most: 1.5 } },
   journey: { queryMs: { most: 100 }, hopMs: { most: 100 } },
   why: { deploymentMs: { most: 100 }, serviceMs: { most: 100 }, brokenMs: { most: 100 }, problemsMs: { most: 100 } },
   rehearsal: { timesRealTime: { least: 30 } },

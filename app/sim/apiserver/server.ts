@@ -6,6 +6,7 @@ import { logDefect } from '../../shared/defect.ts';
 import { NoSpaceError, UnavailableError, type Store } from '../etcd/store.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
 import { newInternalError, newPathNotFound } from '../machinery/errors.ts';
+import type { CommandSaving } from '../machinery/saved-session.ts';
 import type { KubeletConnections } from '../machinery/nodes/kubelet-server.ts';
 import type { Connection } from '../machinery/streams.ts';
 import type { TraceRecorder } from '../machinery/recorder.ts';
@@ -93,6 +94,7 @@ export interface ApiServerOptions {
   readonly records?: HardwareRecords;
   /** Resolves when all that was written is on a disk: nobody outside this process hears of a change before. */
   readonly whenSafe?: () => Promise<void>;
+  readonly commands?: CommandSaving;
 }
 
 export interface ApiServerSettings {
@@ -287,6 +289,7 @@ export class ApiServer implements Component {
       flowControl,
       calls: this.calls,
       kubelets: options.kubelets,
+      commands: options.commands,
       network: options.network,
       nodeAddress: options.nodeAddress,
       dial: options.dial ?? (() => Promise.reject(new Error('network is unreachable'))),

@@ -5,7 +5,7 @@ import { NodeRecords } from '../container-runtime/records/node-records.ts';
 import type { SharedVolumes } from '../container-runtime/records/shared-volumes.ts';
 import type { ClusterKeys } from '../durability/cluster-keys.ts';
 import type { NodeConfig } from '../kubelet/node-status/node-status.ts';
-import type { HardwareRecords } from '../machinery/nodes/hardware-records.ts';
+import type { DiskTimeline } from '../machinery/nodes/hardware-records.ts';
 import { installedFiles } from '../addons/control-plane/files.ts';
 import { SimNode } from '../node/sim-node.ts';
 import type { ProgramControls } from '../linux/processes/controls.ts';
@@ -30,7 +30,7 @@ interface NodeParts extends ClusterKeys {
   readonly random: Random;
   readonly hosted: HostedPrograms;
   readonly controls: ProgramControls | undefined;
-  readonly records: HardwareRecords;
+  readonly records: DiskTimeline;
   readonly sharedVolumes: SharedVolumes;
 }
 
@@ -68,7 +68,7 @@ export function buildNodes(
       hosted,
       controls: parts.controls,
       records: new NodeRecords(records, config.name),
-      sharedVolumes: sharedVolumes.all,
+      sharedVolumes: sharedVolumes.store,
       kubeProxyInPod: chosen.some(({ name: addon }) => addon === 'kube-proxy'),
       preload: [...PRELOADED, ...chosen.flatMap((addon) => addon.images), ...images],
     });

@@ -14,6 +14,7 @@ import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
 import { NodeRecords } from '../container-runtime/records/node-records.ts';
 import { SharedVolumes } from '../container-runtime/records/shared-volumes.ts';
 import { clusterKeys, KEYS, type ClusterKeys } from '../durability/cluster-keys.ts';
+import { CommandRevisions } from '../durability/command-revisions.ts';
 import { RECOVERED } from '../durability/image.ts';
 import { STOPPED, type Stopped } from '../durability/stopped-parts.ts';
 import { Timeline } from '../durability/timeline.ts';
@@ -22,7 +23,7 @@ import { Etcd } from '../etcd/etcd.ts';
 import { NoSpaceError, UnavailableError, type WatchBatch } from '../etcd/store.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
 import { EarlierRelease } from '../machinery/nodes/earlier-release.ts';
-import type { HardwareRecords } from '../machinery/nodes/hardware-records.ts';
+import type { DiskTimeline, HardwareRecords } from '../machinery/nodes/hardware-records.ts';
 import type { KubeletConnections } from '../machinery/nodes/kubelet-server.ts';
 import { EtcdListeners } from '../addons/control-plane/etcd-listeners.ts';
 import type { Transport } from '../machinery/transport.ts';
@@ -91,8 +92,8 @@ export interface SimClusterOptions {
 export const INTERNET = 'internet';
 export const WATCHER = 'internet-watcher';
 const INTERNET_ADDRESS = '203.0.113.10';
-/** Files of simulated disks are written down after so long of real time. */
-const DISK_SYNC_MS = 1_000;
+/** Real time between two saves of what has no entry of its own. The rest of a second is left for the write. */
+const DISK_SYNC_MS = 900;
 const COMPACTION_MS = 300_000;
 /** Before this format, an imported cluster's Pods kept the tokens of the cluster that had exported them. */
 const FIRST_FORMAT_WITH_RENEWED_TOKENS = 3;
@@ -122,11 +123,11 @@ export class SimCluster {
   readonly certificates: ClusterCertificates;
   readonly #ids: SeededIds;
   readonly timeline: Timeline;
+  readonly commands: CommandRevisions;
   /** Absent unless an earlier release saved this cluster. */
   readonly earlierRelease: EarlierRelease | undefined;
   /** It was there before this process was. */
   readonly #isResumed: boolean;
-  readonly #sharedVolumes: SharedVolumes;
   /** Parts whose containers ended. */
   readonly #ended = new Set<string>();
   #isUp = false;
@@ -178,6 +179,7 @@ export class SimCluster {
         ...(this.#isResumed ? { content: storedContent(timeline.imageAt()) } : {}),
       }),
     );
+    this.commands = new CommandRevisions(timeline, this.etcd);
     const kubelets: KubeletConnections = (name) => {
       const kubelet = this.nodes.find((node) => node.config.name === name)?.kubelet;
       return kubelet?.running ? kubelet.server : undefined;
@@ -191,22 +193,28 @@ export class SimCluster {
       tokenKey,
       records: timeline,
       whenSafe: () => this.#whenSafe(),
+      commands: this.commands,
       aheadMs: this.aheadMs,
     }));
     this.apiServer = controlPlane.apiServers;
     this.scheduler = controlPlane.schedulers;
     this.controllerManager = controlPlane.controllerManagers;
     const chosen = chosenAddons(options.addons ?? []);
-    const records: HardwareRecords = {
+    const records: DiskTimeline = {
       put: (key, record) => this.#isOff || timeline.put(key, record),
       delete: (key) => this.#isOff || timeline.delete(key),
+      saveBeforeNextEntry: (unsaved) => {
+        if (this.#isOff) return;
+        timeline.saveBeforeNextEntry(unsaved);
+        if (unsaved.kind === 'files') this.commands.filesChanged();
+      },
       get: (key) => timeline.get(key),
       list: (prefix) => timeline.list(prefix),
     };
     this.earlierRelease = EarlierRelease.of(records, (notice) => this.apiServer.notices.report(notice));
     this.machines = this.#life.add(new SimMachines(this, { records, ended: this.#ended, provider: () => cloud }));
     const { transport } = this.machines;
-    const sharedVolumes = (this.#sharedVolumes = new SharedVolumes(new NodeRecords(records, 'shared'), clock));
+    const sharedVolumes = new SharedVolumes(new NodeRecords(records, 'shared'), clock);
     const nodeOf = (name: string): SimNode | undefined => this.nodes.find(({ config }) => config.name === name);
     const cloud: SimCloud = this.#life.add(
       new SimCloud({
@@ -386,9 +394,9 @@ export class SimCluster {
     this.#isUp = true;
     if (isMigrating) {
       if (stopped) this.staticPodSwitches.completeEarlierStops();
-      this.#recordAsDone(() => this.earlierRelease?.markMigrated());
+      this.earlierRelease?.markMigrated();
     }
-    void renewal?.then(() => this.#recordAsDone(() => timeline.put(KEYS, keys)));
+    void renewal?.then(() => this.#isOff || timeline.put(KEYS, keys));
     const addons = chosenAddons(options.addons ?? []);
     // The learner is at work already: nothing of it may look like theirs.
     if (!timeline.get(INSTALLED))
@@ -402,18 +410,10 @@ export class SimCluster {
     this.save();
   }
 
-  /** Saves the disks first, so that no moment of the history has the record without the changed files. */
-  #recordAsDone(record: () => void): void {
-    if (this.#isOff) return;
-    this.save();
-    record();
-  }
-
-  /** Writes down all files of all machines as they are now. */
-  save(all = true): void {
-    for (const node of this.nodes) node.save(all);
-    this.#sharedVolumes.save(all);
-    this.#baseHost?.save(all);
+  /** Stores all that has changed since the last entry. */
+  save(): void {
+    this.timeline.saveFiles();
+    for (const node of this.nodes) node.save();
     this.machines.lastKnown.save();
     for (const { config, kubeProxy } of this.nodes)
       saveRules(
@@ -432,7 +432,7 @@ export class SimCluster {
     const timer = this.#life.add(
       clock.schedule(DISK_SYNC_MS, () => {
         this.#life.release(timer);
-        this.save(false);
+        this.save();
         this.saveEverySecond(clock);
       }),
     );

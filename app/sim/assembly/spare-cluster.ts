@@ -54,6 +54,7 @@ export class SpareCluster implements StartedCluster {
 
   /** The time that it waited is no part of the workspace's history. */
   forgetPast(): void {
+    this.timeline.saveFiles();
     this.timeline.startFrom(this.timeline.imageAt());
     this.#sim?.trace.forget();
   }

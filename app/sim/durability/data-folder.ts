@@ -40,7 +40,13 @@ export function writingTo(
   { segments, notes, release }: Omit<LockedLog, 'past'>,
   options: WriteOptions,
 ): DataFolder {
-  const writer = new LogWriter({ ...options, folder, segments, now: () => timeline.imageAt() });
+  const writer = new LogWriter({
+    ...options,
+    folder,
+    segments,
+    now: () => timeline.imageAt(),
+    oldestSeq: () => timeline.first.seq,
+  });
   timeline.recorder = writer;
   // Nothing is appended to a damaged file.
   if (notes.length > 0) writer.startFrom(timeline.imageAt(), false);

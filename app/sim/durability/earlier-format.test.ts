@@ -88,10 +88,10 @@ it('keeps the databases of format 3 usable, says so once, and still knows their 
   expect(await visit(folder, (timeline) => timeline.goBackTo(timeline.first.seq))).toMatchObject({ answers });
 }, 60_000);
 
-it("opens the sample of today's format, which gets no old rule", async () => {
-  const { folder } = unpack(FORMAT);
-  expect(await visit(folder)).toEqual({ answers: ['18\nformat 4\n', 'format 4\n'], notices: [] });
-}, 60_000);
+it.each([4, FORMAT])('opens the sample of format %i, which gets no old rule', async (format) => {
+  const { folder } = unpack(format);
+  expect(await visit(folder)).toEqual({ answers: [`18\nformat ${format}\n`, `format ${format}\n`], notices: [] });
+});
 
 it('keeps the origin of a snapshot that is saved again, also for own images, until the cluster is reset', async () => {
   const { file } = unpack(3);

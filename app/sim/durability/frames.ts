@@ -50,7 +50,7 @@ export interface Label {
 }
 
 /** All formats have the same frames. A higher one marks states that earlier versions would misread. */
-export const FORMAT = 4;
+export const FORMAT = 5;
 
 export const isReadable = ({ format }: Begin): boolean => format >= 1 && format <= FORMAT;
 

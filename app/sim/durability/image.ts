@@ -60,15 +60,15 @@ export class StoredBytes implements Value {
 /** A record of the simulated hardware: JSON, in which each run of bytes is a place behind it. */
 export class HardwareRecord implements Value {
   readonly record: object;
-  #bytes: Uint8Array | undefined;
   #size: number | undefined;
 
   constructor(record: object) {
     this.record = record;
   }
 
+  /** The bytes are not kept, or each file would be in memory twice. */
   encode(): Uint8Array {
-    return (this.#bytes ??= encodeRecord(this.record));
+    return encodeRecord(this.record);
   }
 
   get size(): number {
@@ -78,6 +78,10 @@ export class HardwareRecord implements Value {
   static of(value: Value): object {
     return value instanceof HardwareRecord ? value.record : decodeRecord(value.encode());
   }
+}
+
+export function hardwareItem(record: object): Item {
+  return { value: new HardwareRecord(record), createRevision: 0, modRevision: 0, version: 0 };
 }
 
 const PLACE = '$bytes';

@@ -18,6 +18,8 @@ export interface Segment {
   readonly path: string;
   /** Up to here it holds whole frames. */
   readonly size: number;
+  /** Roughly how much of it is the state that it starts with. */
+  readonly stateBytes: number;
   /** An earlier version wrote it, and would misread what this one appends. */
   readonly hasOlderFormat?: boolean;
 }
@@ -103,10 +105,11 @@ function interpret(folder: string, segments: readonly LoadedSegment[], saved: Sa
   return {
     past,
     notes,
-    segments: segments.map(({ number, path: file, size, hasOlderFormat = false }) => ({
+    segments: segments.map(({ number, path: file, size, stateBytes, hasOlderFormat = false }) => ({
       number,
       path: file,
       size,
+      stateBytes,
       hasOlderFormat,
     })),
   };

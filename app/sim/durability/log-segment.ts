@@ -12,6 +12,8 @@ export interface SegmentContent {
   readonly damagedAt: number[];
   /** Objects named in unreadable bytes that no later frame writes again. */
   readonly affected: Set<string>;
+  /** Roughly how much of the file is the state that it starts with. */
+  stateBytes: number;
   /** Where the last complete frame ends. */
   size: number;
   /** Length of an incomplete frame after that. */
@@ -26,6 +28,7 @@ export function readSegment(file: string): SegmentContent {
     entries: [],
     damagedAt: [],
     affected: new Set(),
+    stateBytes: 0,
     size: 0,
     tornBytes: 0,
   };
@@ -45,6 +48,7 @@ export function readSegment(file: string): SegmentContent {
     content.damagedAt.push(offset);
     noteAffected(damaged);
   });
+  for (const [key, { value }] of content.items) content.stateBytes += key.length + value.encode().length;
   content.tornBytes = bytes.length - content.size;
   noteAffected(bytes.subarray(content.size));
   return content;

@@ -24,6 +24,8 @@ export interface LogWriterOptions {
   readonly clock: Clock;
   /** The state now: what a new segment begins with. */
   readonly now: () => Image;
+  /** The `seq` of the oldest moment in the history. */
+  readonly oldestSeq: () => number;
   /** Told when the disk refuses, and when it takes again what is written. */
   readonly onTrouble?: (trouble: NodeJS.ErrnoException | undefined) => void;
   /** For tests: shorter segments. */
@@ -60,8 +62,6 @@ export class LogWriter implements Recorder {
   #file: FileHandle | undefined;
   /** Where the next frame goes. */
   #size = 0;
-  /** How much of the segment is the state that it begins with. */
-  #beginning = 0;
   #queue: Entry[] = [];
   /** The line was bent: the state with which the next segment begins. */
   #start: Start | undefined;
@@ -167,19 +167,29 @@ export class LogWriter implements Recorder {
     }
     this.#file ??= await this.#reopen();
     const queue = this.#queue;
-    const group = queue.slice(0, GROUP);
+    const { stateBytes } = this.#segments.at(-1)!;
+    const isFull = (): boolean =>
+      this.#size - stateBytes > Math.max(stateBytes, this.#options.segmentBytes ?? SEGMENT_BYTES);
+    if (!(await this.#writeGroup(queue, GROUP)) || !isFull()) return;
+    // The disk lags behind the whole history: the current state replaces what is queued.
+    if (queue[0] && queue[0].seq <= this.#options.oldestSeq()) return this.startFrom(this.#options.now(), true);
+    // The history must lead to the next segment's state without a gap, however many entries come meanwhile.
+    const image = this.#options.now();
+    for (let left = queue.length; left > 0; left -= GROUP)
+      if (!(await this.#writeGroup(queue, Math.min(left, GROUP)))) return;
+    await this.#begin({ image, joins: true });
+  }
+
+  /** False if the line was bent meanwhile: then these entries are of the past that was left. */
+  async #writeGroup(queue: Entry[], count: number): Promise<boolean> {
+    const group = queue.slice(0, count);
     await this.#append(encodeEntries(group));
-    await this.#file.datasync();
+    await this.#file!.datasync();
     this.#notePosition(group.at(-1)!.revision);
-    // Bent meanwhile: then these entries are of the past that was left.
-    if (this.#queue !== queue) return;
+    if (this.#queue !== queue) return false;
     queue.splice(0, group.length);
     this.#madeSafe(this.#safe + group.length);
-    const fullness =
-      (this.#size - this.#beginning) / Math.max(this.#beginning, this.#options.segmentBytes ?? SEGMENT_BYTES);
-    if (fullness > 1 && queue.length === 0) await this.#begin({ image: this.#options.now(), joins: true });
-    // Under constant load the queue never empties: the current state then replaces what is queued.
-    else if (fullness > 2) this.startFrom(this.#options.now(), true);
+    return true;
   }
 
   #notePosition(revision: number): void {
@@ -232,8 +242,7 @@ export class LogWriter implements Recorder {
       throw error;
     }
     await before.file?.close();
-    this.#beginning = this.#size;
-    this.#segments.push({ number, path: place, size: this.#size });
+    this.#segments.push({ number, path: place, size: this.#size, stateBytes: this.#size });
     this.#notePosition(image.revision);
     for (const old of this.#segments.splice(0, Math.max(0, this.#segments.length - SEGMENTS_KEPT)))
       await rm(old.path, { force: true });

@@ -1,6 +1,15 @@
 import { valueSize, type Revision, type WatchBatch } from '../etcd/store.ts';
-import type { HardwareRecords } from '../machinery/nodes/hardware-records.ts';
-import { emptyImage, HARDWARE, HardwareRecord, type Entry, type Image, type Item, type Step } from './image.ts';
+import type { DiskTimeline, Unsaved } from '../machinery/nodes/hardware-records.ts';
+import {
+  emptyImage,
+  HARDWARE,
+  hardwareItem,
+  HardwareRecord,
+  type Entry,
+  type Image,
+  type Item,
+  type Step,
+} from './image.ts';
 import { limit } from '../../base/limits/index.ts';
 
 /** A state and what happened since. */
@@ -32,7 +41,7 @@ const REMEMBERED = 60_000;
  * ```
  * Entries share their values with the store, so that the past costs little more than a list.
  */
-export class Timeline implements HardwareRecords {
+export class Timeline implements DiskTimeline {
   /** Virtual milliseconds since the epoch: the clock of the cluster whose line this is. */
   now: () => number;
   readonly #remembered: number;
@@ -40,8 +49,12 @@ export class Timeline implements HardwareRecords {
   /** The moment of the base. */
   #first: Omit<Image, 'items'>;
   #entries: Entry[];
-  #entryBytes: number;
+  /** The size of the values that the entries have replaced or deleted: what forgetting them all would free. */
+  #supersededBytes: number;
   readonly #current: Map<string, Item>;
+  readonly #unsaved = new Set<Unsaved>();
+  /** While files are saved: the steps of their entry. */
+  #fileSteps: Map<string, Item | undefined> | undefined;
   #revision: Revision;
   #seq: number;
   recorder: Recorder | undefined;
@@ -54,9 +67,8 @@ export class Timeline implements HardwareRecords {
     this.#base = new Map(base.items);
     this.#first = base;
     this.#entries = [...(options.past?.entries ?? [])];
-    this.#entryBytes = totalSize(this.#entries);
     this.#current = new Map(base.items);
-    for (const entry of this.#entries) apply(this.#current, entry);
+    this.#supersededBytes = replay(this.#current, this.#entries);
     const last = this.#entries.at(-1) ?? base;
     this.#revision = last.revision;
     this.#seq = last.seq;
@@ -76,7 +88,9 @@ export class Timeline implements HardwareRecords {
   }
 
   /** A transaction of etcd. @param mark what somebody did, if it came of that */
-  record({ revision, changes }: WatchBatch, mark?: string): void {
+  record({ revision, changes, isRestore }: WatchBatch, mark?: string): void {
+    // An empty revision is made for the unsaved files, so they belong to it.
+    if (changes.length > 0 || isRestore) this.saveFiles();
     this.#revision = revision;
     this.#append(
       // A key written with etcdctl must not replace the simulator's own records.
@@ -86,11 +100,34 @@ export class Timeline implements HardwareRecords {
   }
 
   put(key: string, record: object): void {
-    this.#append([[key, { value: new HardwareRecord(record), createRevision: 0, modRevision: 0, version: 0 }]]);
+    this.#change(key, hardwareItem(record));
   }
 
   delete(key: string): void {
-    if (this.#current.has(key)) this.#append([[key, undefined]]);
+    if (this.#current.has(key) || this.#fileSteps?.has(key)) this.#change(key, undefined);
+  }
+
+  saveBeforeNextEntry(unsaved: Unsaved): void {
+    this.#unsaved.add(unsaved);
+  }
+
+  /** Stores all that has changed in files since the last entry, as one entry. */
+  saveFiles(): void {
+    if (this.#unsaved.size === 0 || this.#fileSteps) return;
+    const steps = (this.#fileSteps = new Map<string, Item | undefined>());
+    try {
+      for (const unsaved of this.#unsaved) unsaved.save();
+    } finally {
+      this.#unsaved.clear();
+      this.#fileSteps = undefined;
+      if (steps.size > 0) this.#append([...steps]);
+    }
+  }
+
+  /** Resolves when all entries and files will be found again. Rejects while nothing can be saved. */
+  async whenSafe(): Promise<void> {
+    this.saveFiles();
+    await this.recorder?.whenSafe();
   }
 
   get<T>(key: string): T | undefined {
@@ -98,9 +135,10 @@ export class Timeline implements HardwareRecords {
     return item && (HardwareRecord.of(item.value) as T);
   }
 
-  *list<T>(prefix: string): Generator<readonly [string, T]> {
-    for (const [key, { value }] of [...this.#current])
-      if (key.startsWith(prefix)) yield [key, HardwareRecord.of(value) as T];
+  list<T>(prefix: string): (readonly [string, T])[] {
+    const found: (readonly [string, T])[] = [];
+    for (const key of this.#current.keys()) if (key.startsWith(prefix)) found.push([key, this.get<T>(key)!]);
+    return found;
   }
 
   /** The state now, or as it was after an entry. Throws RangeError for what is not remembered. */
@@ -153,7 +191,8 @@ export class Timeline implements HardwareRecords {
   }
 
   #become(image: Image, joins: boolean): void {
-    this.#entryBytes = totalSize(this.#entries);
+    this.#supersededBytes = replay(new Map(this.#base), this.#entries);
+    this.#unsaved.clear();
     this.#current.clear();
     for (const [key, item] of image.items) this.#current.set(key, item);
     this.#revision = image.revision;
@@ -177,38 +216,45 @@ export class Timeline implements HardwareRecords {
     return low;
   }
 
+  #change(key: string, item: Item | undefined): void {
+    if (this.#fileSteps) return void this.#fileSteps.set(key, item);
+    this.saveFiles();
+    this.#append([[key, item]]);
+  }
+
   #append(steps: readonly Step[], mark?: string): void {
     const entry: Entry = { seq: ++this.#seq, at: this.now(), revision: this.#revision, steps, mark };
     this.#entries.push(entry);
-    apply(this.#current, entry);
+    this.#supersededBytes += supersede(this.#current, entry);
     // Not one by one, and not so many that others wait for it.
-    if (this.#entries.length > this.#remembered * 1.01) this.#forget(this.#entries.length - this.#remembered);
-    this.#entryBytes += entrySize(entry);
-    if (this.#entryBytes > limit('history')) this.#shrinkTo(limit('history') * 0.99);
+    if (this.#entries.length > this.#remembered * 1.01 || this.#supersededBytes > limit('history'))
+      this.#forget(this.#remembered, limit('history') * 0.99);
     this.recorder?.append(entry);
   }
 
-  #shrinkTo(bytes: number): void {
+  /** Moves the oldest entries into the base, until the rest is within both limits. */
+  #forget(keptEntries: number, keptBytes: number): void {
+    const entries = this.#entries;
     let count = 0;
-    for (let left = this.#entryBytes; left > bytes; count++) left -= entrySize(this.#entries[count]!);
-    this.#forget(count);
-  }
-
-  #forget(count: number): void {
-    for (const entry of this.#entries.splice(0, count)) {
-      apply(this.#base, entry);
-      this.#entryBytes -= entrySize(entry);
+    while (count < entries.length && (entries.length - count > keptEntries || this.#supersededBytes > keptBytes)) {
+      const entry = entries[count++]!;
+      this.#supersededBytes -= supersede(this.#base, entry);
       this.#first = entry;
     }
+    entries.splice(0, count);
   }
 }
 
-function entrySize({ steps }: Entry): number {
-  return steps.reduce((sum, [, item]) => sum + valueSize(item?.value), 0);
+/** Applies an entry, and returns the size of the values that it replaced or deleted. */
+function supersede(items: Map<string, Item>, entry: Entry): number {
+  let bytes = 0;
+  for (const [key] of entry.steps) bytes += valueSize(items.get(key)?.value);
+  apply(items, entry);
+  return bytes;
 }
 
-function totalSize(entries: readonly Entry[]): number {
-  return entries.reduce((sum, entry) => sum + entrySize(entry), 0);
+function replay(items: Map<string, Item>, entries: readonly Entry[]): number {
+  return entries.reduce((bytes, entry) => bytes + supersede(items, entry), 0);
 }
 
 function apply(items: Map<string, Item>, { steps }: Entry): void {

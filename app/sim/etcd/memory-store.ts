@@ -117,6 +117,11 @@ export class MemoryStore implements Store {
     return { succeeded, revision: this.#revision, changes: done };
   }
 
+  /** Gives a number to a change outside etcd. No watch reports it. */
+  commitEmptyRevision(): void {
+    this.#commit(this.#revision + 1, [], []);
+  }
+
   watch(options: { key: string; end?: string; from: Revision }, signal: AbortSignal): AsyncIterable<WatchBatch> {
     return this.#follow(options, signal);
   }

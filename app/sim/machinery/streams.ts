@@ -117,6 +117,15 @@ export class BytePipe implements ByteSource, ByteSink {
   }
 }
 
+/** At the pace of the pipe's reader. Ends the pipe. */
+export async function copyTo(sink: BytePipe, source: ByteSource): Promise<void> {
+  for await (const chunk of source) {
+    if (!sink.write(chunk)) break;
+    await sink.drained();
+  }
+  sink.end();
+}
+
 /** Both directions of a TCP connection, seen from one end. */
 export interface Connection {
   readonly input: BytePipe;

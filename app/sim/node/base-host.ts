@@ -1,12 +1,13 @@
 import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
 import type { NodeRecords } from '../container-runtime/records/node-records.ts';
+import { HOST_DISK } from '../container-runtime/records/disk-records.ts';
+import { SavedDisks } from '../container-runtime/records/saved-disks.ts';
 import { image, tags } from '../images/image.ts';
 import { DEBIAN_LINKS, debianFiles, SHARED_MODES } from '../images/userlands.ts';
 import { Disk } from '../linux/filesystem/disk.ts';
 import { FileTree } from '../linux/filesystem/file-tree.ts';
 import { FileSystem } from '../linux/filesystem/filesystem.ts';
 import { imageLayer } from '../linux/filesystem/image-layer.ts';
-import { recordInode, restoreDirectory, type InodeRecord } from '../linux/filesystem/tree-record.ts';
 import { PidNamespace, type ContainerWorld, type Process } from '../linux/processes/process.ts';
 import type { ProcessSession } from '../machinery/streams.ts';
 import type { NetworkNamespace } from '../network/network.ts';
@@ -23,7 +24,6 @@ interface BaseHostOptions extends Pick<ContainerWorld, 'clock' | 'ids' | 'random
   readonly findNode: (nameOrAddress: string) => SshTarget | undefined;
 }
 
-const DISK_KEY = 'host';
 const GREETING = 'This host has no kubectl. Connect to the host of the task with ssh.\n';
 const GREETING_SHELL = ['/bin/bash', '-c', 'cat /etc/motd; exec bash'];
 
@@ -31,8 +31,6 @@ const GREETING_SHELL = ['/bin/bash', '-c', 'cat /etc/motd; exec bash'];
 export class BaseHost {
   readonly #processes = new Map<number, Process>();
   readonly #world: ContainerWorld;
-  readonly #tree: FileTree;
-  readonly #records: NodeRecords;
 
   constructor({ clock, ids, random, network, records, findNode }: BaseHostOptions) {
     const baseImage = image({
@@ -46,11 +44,9 @@ export class BaseHost {
     });
     const disk = new Disk();
     const lower = imageLayer(baseImage, toolsOf, clock.now());
-    this.#records = records;
-    this.#tree = new FileTree({ kind: 'ext4', clock, image: baseImage, lower, disk });
-    const saved = records.get<InodeRecord>(DISK_KEY);
-    if (saved) restoreDirectory(this.#tree.root, saved);
-    const files = FileSystem.over(this.#tree, false);
+    const tree = new FileTree({ kind: 'ext4', clock, image: baseImage, lower, disk });
+    new SavedDisks(records).open(HOST_DISK).attach(tree);
+    const files = FileSystem.over(tree, false);
     this.#world = hostWorld({
       clock,
       ids,
@@ -69,12 +65,6 @@ export class BaseHost {
 
   get files(): FileSystem {
     return this.#world.files;
-  }
-
-  /** Writes the disk down if it has changed. @param all whatever its size */
-  save(all: boolean): void {
-    const { version, used, root } = this.#tree;
-    this.#records.save([{ key: DISK_KEY, version, bytes: used, record: () => recordInode(root) }], all);
   }
 
   shell(options: ShellOptions): ProcessSession {

@@ -54,6 +54,8 @@ export interface HostMachineOptions {
   readonly random: Random;
   readonly machine: Machine;
   readonly host: { readonly disk: Disk; readonly host: FileTree };
+  /** The layer below the machine's own files that gets its programs. Only changes to them are then saved. */
+  readonly programLayer: FileTree;
   readonly network: NetworkNamespace;
   readonly pids: PidNamespace;
   readonly runtime: ContainerRuntime;
@@ -101,10 +103,10 @@ export class HostMachine {
       createUnit: (name) => new OwnUnit(name, this.services, this.#world),
       spawn: (argv) => this.#daemon(argv, init, 42, 24),
     });
-    const addProgram = (name: string): void => {
+    const addProgram = (name: string, layer = tree): void => {
       const attributes = { mode: 0o755, uid: 0, gid: 0, mtime: tree.now() };
       const content = (): Uint8Array => binaryHeader(`${name} ${this.packages.versionOf(name) ?? ''}`);
-      tree.directory('usr/bin').set(name, new FileNode(tree, attributes, content, programs[name]));
+      layer.directory('usr/bin').set(name, new FileNode(layer, attributes, content, programs[name]));
     };
     this.packages = new NodePackages(this.files, this.services, addProgram);
     const machine = { hostname, journal: this.journal, services: this.services };
@@ -135,7 +137,7 @@ export class HostMachine {
       journalctl: journalctl(this.journal, hostname),
       ...options.programs,
     };
-    for (const name of Object.keys(programs)) addProgram(name);
+    for (const name of Object.keys(programs)) addProgram(name, options.programLayer);
     this.#lasting = [init, this.#daemon(['/lib/systemd/systemd-journald'], init, 18)];
   }
 

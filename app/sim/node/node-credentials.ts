@@ -24,7 +24,6 @@ interface NodeCredentialsOptions {
 export class NodeCredentials {
   readonly #options: NodeCredentialsOptions;
   readonly #disk: MemoryVolumeStore;
-  #savedVersion = -1;
 
   constructor(options: NodeCredentialsOptions, disk: MemoryVolumeStore) {
     this.#options = options;
@@ -45,10 +44,9 @@ export class NodeCredentials {
     else this.#rotate(this.#disk.readHostFile(CLIENT_FILE) ?? '');
   }
 
+  /** Together with each change of the disk. */
   save(): void {
     const { records } = this.#options;
-    if (this.#savedVersion === this.#disk.host.version) return;
-    this.#savedVersion = this.#disk.host.version;
     const isLacking = this.#lack() !== undefined;
     if (isLacking === (records.get(REMOVED) !== undefined)) return;
     if (isLacking) records.put(REMOVED, {});

@@ -21,9 +21,11 @@ import { AppArmor } from '../linux/security/apparmor.ts';
 import { NodeSecurity } from '../linux/security/node-security.ts';
 import { BoundedRegExp } from '../userland/patterns/bounded-regexp.ts';
 import { toolsOf } from '../userland/tools/index.ts';
-import { MemoryVolumeStore, type MemoryVolume } from '../linux/filesystem/volume.ts';
-import type { InodeRecord } from '../linux/filesystem/tree-record.ts';
-import type { NodeRecords, VolumeRecord } from '../container-runtime/records/node-records.ts';
+import { MemoryVolumeStore } from '../linux/filesystem/volume.ts';
+import { FileTree } from '../linux/filesystem/file-tree.ts';
+import { HOST_DISK } from '../container-runtime/records/disk-records.ts';
+import type { NodeRecords } from '../container-runtime/records/node-records.ts';
+import { SavedDisks } from '../container-runtime/records/saved-disks.ts';
 import { KubeProxy } from '../kube-proxy/kube-proxy.ts';
 import { Kubelet, type KubeletLaunch } from '../kubelet/kubelet.ts';
 import type { NodeConfig } from '../kubelet/node-status/node-status.ts';
@@ -89,7 +91,7 @@ export interface SimNodeOptions {
   /** Files that an installer leaves on the node, by path. */
   readonly files?: Readonly<Record<string, string>>;
   /** Volumes that are no node's own. */
-  readonly sharedVolumes: Map<string, MemoryVolume>;
+  readonly sharedVolumes: MemoryVolumeStore;
   /** What this machine writes down of itself, to find it after its power was off. */
   readonly records: NodeRecords;
 }
@@ -155,10 +157,13 @@ export class SimNode {
     this.#options = options;
     this.#network = network;
     const rules = network.addNode(config.name, config.address, options.subnet);
+    const disks = new SavedDisks(records);
+    const programLayer = new FileTree({ kind: 'overlay', clock, lower: imageLayer(nodeImage, toolsOf, clock.now()) });
     const volumes = new MemoryVolumeStore({
       clock,
-      shared: options.sharedVolumes,
-      root: { image: nodeImage, lower: imageLayer(nodeImage, toolsOf, clock.now()) },
+      provider: options.sharedVolumes,
+      saved: disks,
+      root: { image: nodeImage, lower: programLayer.root },
     });
     this.volumes = volumes;
     volumes.host.directory(MANIFESTS);
@@ -191,6 +196,7 @@ export class SimNode {
       machine,
       pids,
       records,
+      disks,
       cniError: () => missingCniProgram(this.machine.files),
       hasDaemon: () => this.machine.services.find('containerd')?.process !== undefined,
     });
@@ -204,6 +210,7 @@ export class SimNode {
       random,
       machine,
       host: volumes,
+      programLayer,
       network: network.nodeNamespace(config.name),
       pids,
       runtime: this.engine,
@@ -230,11 +237,11 @@ export class SimNode {
     this.#credentials = new NodeCredentials(options, volumes);
     this.#credentials.install();
     this.#wasOn = records.get('images') !== undefined;
-    if (this.#wasOn)
-      volumes.restore({ host: records.get<InodeRecord>('host'), volumes: records.all<VolumeRecord>('volumes') });
-    else for (const image of options.preload) this.engine.preload(image);
+    disks.open(HOST_DISK, { isSavedAtOnce: true, willSave: () => this.#credentials.save() }).attach(volumes.host);
+    volumes.restore();
     this.machine.packages.removeAbsentPrograms();
     this.#credentials.complete();
+    if (!this.#wasOn) for (const image of options.preload) this.engine.preload(image);
     const { files } = this.machine;
     this.kubelet = new Kubelet({
       launch: () => this.#launchKubelet(),
@@ -427,9 +434,7 @@ export class SimNode {
     return component === this.engine ? this.machine.services.find('containerd') : undefined;
   }
 
-  save(all: boolean): void {
-    this.#credentials.save();
-    this.engine.save(all);
+  save(): void {
     this.machine.journal.save();
     const { records } = this.#options;
     const units = this.engine.running ? [] : [this.unitOf(this.engine), this.#kubeletUnit];

@@ -2,6 +2,7 @@ import { Emitter } from '../../base/lifecycle/index.ts';
 import type { CommandOnNode, NodeShellCapability } from '../../cluster/cluster.ts';
 import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
 import { parentOf } from '../linux/filesystem/filesystem.ts';
+import { endingWhenSaved } from '../machinery/saved-session.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import type { ShellHistories } from '../../base/real-programs/protocol.ts';
@@ -38,7 +39,9 @@ export function simNodeShells(
       const node = findNode(name);
       node?.expectPower();
       const reportEnd = node && programs && command ? reportCommand(name, command) : undefined;
-      const session = (name === BASE_HOST ? sim().baseHost : node?.machine)?.shell({
+      const { commands } = sim();
+      commands.begin();
+      const shell = (name === BASE_HOST ? sim().baseHost : node?.machine)?.shell({
         tty: true,
         login: programs && {
           get server() {
@@ -54,6 +57,7 @@ export function simNodeShells(
         },
         ...(command ? { command: ['/bin/bash', '-c', command] } : {}),
       });
+      const session = shell && endingWhenSaved(shell, commands);
       if (reportEnd) void session?.exit.then(reportEnd, reportEnd);
       return (
         session && {

@@ -5,8 +5,8 @@ import type { Destination, Moment, SnapshotsCapability, SnapshotView } from '../
 import type { Write } from '../../cluster/past/write.ts';
 import type { MachineFaults } from '../../contracts/ipc/map.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
-import { without, type InodeRecord } from '../linux/filesystem/tree-record.ts';
 import { KEYS } from '../durability/cluster-keys.ts';
+import { withoutKeys } from '../durability/exported-image.ts';
 import { etcdContent, HardwareRecord, type Entry, type Image, type Item } from '../durability/image.ts';
 import { faultsIn, marksIn } from '../durability/machine-faults.ts';
 import { readImage, writeImage, type SnapshotShelf } from '../durability/snapshot-shelf.ts';
@@ -29,18 +29,6 @@ export interface SimSnapshotsOptions {
 }
 
 const NOTES = '/sim/notes/';
-/** The disk of a machine. */
-const HOST = /^\/sim\/[^/]+\/host$/;
-/** What opens the cluster on its disk: whoever takes it in puts keys of his own there. */
-const isSecret = (path: string): boolean =>
-  path === '/root/.kube' ||
-  path === '/etc/kubernetes/pki' ||
-  path === '/var/lib/kubelet/pki' ||
-  /^\/etc\/kubernetes\/[^/]+\.conf$/.test(path);
-
-function withoutSecrets(item: Item): Item {
-  return { ...item, value: new HardwareRecord(without(HardwareRecord.of(item.value) as InodeRecord, isSecret)) };
-}
 
 /** The past of the simulated cluster, from its timeline and the snapshots beside it. */
 export class SimSnapshots implements SnapshotsCapability, Disposable {
@@ -139,14 +127,9 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
     const { shelf, now } = this.#options;
     const known = snapshot === undefined ? undefined : shelf.find(snapshot);
     const image = known ? shelf.image(known.id) : this.#present();
-    const items = new Map(
-      [...image.items].flatMap(([key, item]) =>
-        key === KEYS ? [] : [[key, HOST.test(key) ? withoutSecrets(item) : item] as const],
-      ),
-    );
     await writeImage(
       file,
-      { ...image, items },
+      withoutKeys(image),
       known ?? { name: `revision ${image.revision}`, savedAt: now(), automatic: false },
     );
   }
@@ -167,7 +150,7 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
   }
 
   remember(name: string, note: object): void {
-    // Going back to a note must find the disks as they were when it was written.
+    // Going back to a note must find the journals and caches as they were when it was written.
     this.#options.settle();
     this.#options.timeline().put(NOTES + name, note);
   }

@@ -1,6 +1,7 @@
 import type { Clock } from '../../../base/clock/index.ts';
 import type { Store } from '../../etcd/store.ts';
 import type { HandledRequest } from '../filters/handled-request.ts';
+import type { CommandSaving } from '../../machinery/saved-session.ts';
 import type { KubeletConnections } from '../../machinery/nodes/kubelet-server.ts';
 import type { Connection } from '../../machinery/streams.ts';
 import type { Transport } from '../../machinery/transport.ts';
@@ -42,6 +43,7 @@ export interface RouterOptions {
   readonly encryption: Encryption;
   readonly calls: CallTracer;
   readonly kubelets: KubeletConnections;
+  readonly commands: CommandSaving | undefined;
   readonly network: ServerNetwork | undefined;
   readonly nodeAddress: (node: string) => string | undefined;
   /** From the API server's own machine into the cluster's network. */

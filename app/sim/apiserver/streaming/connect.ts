@@ -10,6 +10,7 @@ import type { Registry } from '../registry/registry.ts';
 import { callKubelet } from './call-kubelet.ts';
 import { containerOf } from './log.ts';
 import { servePortForward } from './port-forward.ts';
+import { endingWhenSaved } from '../../machinery/saved-session.ts';
 import { serveRemoteCommand } from './remote-command.ts';
 
 /**
@@ -61,13 +62,15 @@ export async function connectPod(
       if (!wanted.stdin && !wanted.stdout && !wanted.stderr)
         throw newPlainRefusal(400, 'you must specify at least 1 of stdin, stdout, stderr');
       const asked = { ...wanted, cause: context.cause };
+      options.commands?.begin();
       const session = await (
         info.subresource === 'exec' ? kubelet.exec(target, container, asked) : kubelet.attach(target, container, asked)
       ).catch((error: unknown) => {
         if (error instanceof StatusError && error.plainText === undefined) return error;
         throw error;
       });
-      return serveRemoteCommand(upgrade, wanted, session);
+      if (session instanceof StatusError || !options.commands) return serveRemoteCommand(upgrade, wanted, session);
+      return serveRemoteCommand(upgrade, wanted, endingWhenSaved(session, options.commands));
     },
   };
 }

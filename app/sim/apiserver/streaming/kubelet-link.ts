@@ -3,6 +3,7 @@ import { SendQueue } from '../../machinery/network/send-queue.ts';
 import type { KubeletServer } from '../../machinery/nodes/kubelet-server.ts';
 import {
   BytePipe,
+  copyTo,
   type ByteSink,
   type ByteSource,
   type Connection,
@@ -63,20 +64,12 @@ function sessionOver(session: ProcessSession, link: Link): ProcessSession {
 
 function connectionOver(connection: Connection, link: Link): Connection {
   const [input, output] = [new BytePipe(), new BytePipe()];
-  void copy(received(connection.input, link), input);
-  void copy(received(output, link), connection.output);
+  void copyTo(input, received(connection.input, link));
+  void copyTo(connection.output, received(output, link));
   const close = (): void => {
     input.end();
     output.end();
     connection.close();
   };
   return { ...connection, input, output, close };
-}
-
-async function copy(source: ByteSource, sink: BytePipe): Promise<void> {
-  for await (const chunk of source) {
-    if (!sink.write(chunk)) break;
-    await sink.drained();
-  }
-  sink.end();
 }

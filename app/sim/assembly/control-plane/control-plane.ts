@@ -31,7 +31,7 @@ import { ApiLoadBalancer } from './load-balancer.ts';
 /** What all API servers are given alike. */
 type ServerOptions = Pick<
   ApiServerOptions,
-  'ids' | 'random' | 'kubelets' | 'standIn' | 'tokenKey' | 'records' | 'whenSafe' | 'aheadMs'
+  'ids' | 'random' | 'kubelets' | 'standIn' | 'tokenKey' | 'records' | 'whenSafe' | 'commands' | 'aheadMs'
 >;
 
 const leaseRole = ({ isLeading }: { readonly isLeading: boolean }): InstanceRole => (isLeading ? 'leader' : 'standby');

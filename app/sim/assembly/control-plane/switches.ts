@@ -63,7 +63,6 @@ export class StaticPodSwitches {
       node.machine.files.makeDirectories(offFolder);
       for (const file of manifestFiles(node, folderOf(node), name))
         node.machine.files.rename(`${folderOf(node)}/${file}`, `${offFolder}/${file}`);
-      node.save(true);
       this.#ended.add(instance.id);
     }
     component.stop();
@@ -118,7 +117,6 @@ export class StaticPodSwitches {
       files.makeDirectories(folderOf(node));
       if (files.isFile(manifest)) files.removeFile(`${offFolder}/${file}`);
       else files.rename(`${offFolder}/${file}`, manifest);
-      node.save(true);
       // After each file, so that a backup does not take the manifest's place.
       node.kubelet.readManifests();
     }

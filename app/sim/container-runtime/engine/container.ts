@@ -8,13 +8,14 @@ import {
   type ContainerStatus,
   type ImageInfo,
   type LinuxResources,
+  type LogLine,
   type PodSandboxConfig,
 } from '../cri.ts';
 import type { Disk } from '../../linux/filesystem/disk.ts';
 import type { FileTree } from '../../linux/filesystem/file-tree.ts';
 import { FileSystem } from '../../linux/filesystem/filesystem.ts';
-import { recordInode, restoreDirectory, type InodeRecord } from '../../linux/filesystem/tree-record.ts';
-import { linesOf, recordLog, type ContainerRecord, type LogRecord, type Saved } from '../records/node-records.ts';
+import type { ContainerRecord } from '../records/node-records.ts';
+import type { SavedDisk } from '../records/saved-disk.ts';
 import type { Machine } from '../../linux/filesystem/special.ts';
 import type { Image } from '../../images/image.ts';
 import { capabilitiesOf } from '../../linux/processes/capabilities.ts';
@@ -69,6 +70,8 @@ export interface ContainerOptions {
   /** Whose processes it sees; its own when absent. */
   readonly pids?: PidNamespace;
   readonly hosted?: HostedPrograms;
+  /** Saves and restores its writable layer. */
+  readonly savedLayer?: SavedDisk;
   /** It was there before the machine was switched off. */
   readonly before?: Before;
   onExit(): void;
@@ -76,9 +79,7 @@ export interface ContainerOptions {
 
 export interface Before {
   readonly record: ContainerRecord;
-  readonly log: LogRecord | undefined;
-  /** Its writable layer. */
-  readonly layer: InodeRecord | undefined;
+  readonly log: readonly LogLine[];
 }
 
 /** How long the kernel needs to end what else runs in a container. */
@@ -134,14 +135,14 @@ export class Container {
     this.sandbox = options.sandbox;
     this.config = options.config;
     const { before } = options;
-    this.logs = new LogStore(options.clock, before && (before.log ? linesOf(before.log) : []));
+    this.logs = new LogStore(options.clock, before?.log);
     this.createdAt = before?.record.createdAt ?? options.clock.now();
     this.pids = options.pids ?? new PidNamespace();
     this.#layer = writableLayer(options);
-    if (before?.layer) restoreDirectory(this.#layer.root, before.layer);
+    options.savedLayer?.attach(this.#layer);
     const root = FileSystem.over(this.#layer, options.config.securityContext.readonlyRootfs);
     this.user = userOf(
-      before?.layer ? root : imageFiles(options.image),
+      this.#layer.version > 0 ? root : imageFiles(options.image),
       imageUser(options.image, options.config.securityContext),
       options.config.securityContext,
     );
@@ -184,20 +185,6 @@ export class Container {
       ];
       this.logs.close();
     }
-  }
-
-  /** For the records of its machine. */
-  *saved(): Generator<Saved> {
-    const { logs, id } = this;
-    const layer = this.#layer;
-    yield { key: `layers/${id}`, version: layer.version, bytes: layer.used, record: () => recordInode(layer.root) };
-    if (logs.written > 0)
-      yield {
-        key: `logs/${id}`,
-        version: logs.written,
-        bytes: 100 * Math.min(1_000, logs.written),
-        record: () => recordLog(logs.lines),
-      };
   }
 
   get exited(): Promise<void> {

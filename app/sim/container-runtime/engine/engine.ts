@@ -30,8 +30,9 @@ import {
 import { findImage, imageFinder, normalizeReference } from '../../images/catalogue.ts';
 import type { Machine } from '../../linux/filesystem/special.ts';
 import { MemoryVolume, type MemoryVolumeStore } from '../../linux/filesystem/volume.ts';
-import type { InodeRecord } from '../../linux/filesystem/tree-record.ts';
-import type { ContainerRecord, LogRecord, NodeRecords, SandboxRecord, Saved } from '../records/node-records.ts';
+import type { ContainerRecord, NodeRecords, SandboxRecord } from '../records/node-records.ts';
+import type { SavedDisks } from '../records/saved-disks.ts';
+import { SavedLog } from '../records/saved-log.ts';
 import { VariableRecords } from '../records/variable-records.ts';
 import type { SharedVariables } from '../../machinery/shared-variables.ts';
 import type { HostedPrograms } from '../../linux/processes/hosted.ts';
@@ -79,6 +80,7 @@ export interface EngineOptions {
   readonly host: MemoryVolumeStore;
   readonly hosted: HostedPrograms;
   readonly records: NodeRecords;
+  readonly disks: SavedDisks;
   /** All processes of the machine. */
   readonly pids?: PidNamespace;
   /** Whether containerd's process exists. It does without its CRI plugin too, which is all that this class is. */
@@ -120,6 +122,7 @@ export class Engine implements ContainerRuntime, Component {
   /** How configurations stand in the records: the same one at each change of a container. */
   readonly #written = new WeakMap<Container, ContainerRecord['config']>();
   readonly #variables: VariableRecords;
+  #savedLogs = new Map<string, SavedLog>();
   #logFiles: LogFiles;
   readonly #images: ImageStore;
   readonly #puller: Puller;
@@ -244,7 +247,7 @@ export class Engine implements ContainerRuntime, Component {
 
   /** What ran here before the machine was switched off goes on: same containers, same addresses, same times. */
   resume(): void {
-    const { records, network, node, clock, host } = this.#options;
+    const { records, disks, network, node, host } = this.#options;
     this.#images.resume();
     // The disk may be of a time when logs were files on it.
     this.#logFiles = new LogFiles(host.host, this.#containers);
@@ -263,14 +266,21 @@ export class Engine implements ContainerRuntime, Component {
         state,
         createdAt,
         ips,
-        files: new SandboxFiles(config, ips, clock),
+        files: this.#sandboxFiles(id, config, ips),
         pids: ready && this.#podPids(id, config, ready),
       });
     }
     const containers = records.all<ContainerRecord>('containers').sort((a, b) => a.createdAt - b.createdAt);
     const variables = this.#variables.resume(containers.flatMap(({ config }) => config.sharedEnv ?? []));
+    this.#savedLogs = SavedLog.readAll(records);
     for (const record of containers) this.#resumeContainer(record, variables.get(record.config.sharedEnv ?? ''));
-    records.assume(this.#saved());
+    for (const id of this.#savedLogs.keys()) if (!this.#containers.get(id)) this.#removeSavedLog(id);
+    disks.removeUnopened();
+  }
+
+  #sandboxFiles(id: string, config: PodSandboxConfig, addresses: readonly string[]): SandboxFiles {
+    const { clock, disks } = this.#options;
+    return new SandboxFiles(config, addresses, clock, disks.open(`sandbox-files/${id}`));
   }
 
   #resumeContainer(record: ContainerRecord, sharedEnv: SharedVariables | undefined): void {
@@ -288,11 +298,7 @@ export class Engine implements ContainerRuntime, Component {
           : host.mounted(mount.source),
       })),
     };
-    const before = {
-      record,
-      log: records.get<LogRecord>(`logs/${record.id}`),
-      layer: records.get<InodeRecord>(`layers/${record.id}`),
-    };
+    const before = { record, log: this.#savedLogs.get(record.id)?.lines ?? [] };
     const container = this.#make(record.id, sandbox, config, { image: found.image, info: found.info, before });
     try {
       container.resume(record);
@@ -303,24 +309,13 @@ export class Engine implements ContainerRuntime, Component {
     }
   }
 
-  /** Writes down what changed on this machine's disk. @param all whatever its size */
-  save(all: boolean): void {
-    this.#options.records.save(this.#saved(), all);
-  }
-
-  *#saved(): Generator<Saved> {
-    yield* this.#options.host.saved();
-    for (const container of this.#containers.values()) yield* container.saved();
+  #removeSavedLog(id: string): void {
+    this.#savedLogs.get(id)?.remove();
+    this.#savedLogs.delete(id);
   }
 
   #keepSandbox({ id, config, state, createdAt, ips }: Sandbox): void {
     this.#options.records.put(`sandboxes/${id}`, { id, config, state, createdAt, ips } satisfies SandboxRecord);
-  }
-
-  /** Disks are saved only once a real second. A container that resumed without its mounted files would crash. */
-  #keepMounts({ mounts }: ContainerConfig): void {
-    const { host, records } = this.#options;
-    for (const saved of host.savedBehind(mounts.map(({ source }) => source))) records.write(saved);
   }
 
   #keepContainer(container: Container): void {
@@ -369,7 +364,7 @@ export class Engine implements ContainerRuntime, Component {
       state: 'ready',
       createdAt: clock.now(),
       ips: namespace.addresses,
-      files: new SandboxFiles(config, namespace.addresses, clock),
+      files: this.#sandboxFiles(id, config, namespace.addresses),
       pids: this.#podPids(id, config, namespace),
     };
     this.#sandboxes.add(id, sandbox);
@@ -424,6 +419,7 @@ export class Engine implements ContainerRuntime, Component {
       if (container.podSandboxId === podSandboxId) await this.#remove(container.id, container, cause);
     this.#sandboxes.delete(podSandboxId);
     this.#options.records.delete(`sandboxes/${podSandboxId}`);
+    this.#options.disks.remove(`sandbox-files/${podSandboxId}`);
   }
 
   async podSandboxStatus(podSandboxId: string): Promise<PodSandboxStatus> {
@@ -455,7 +451,6 @@ export class Engine implements ContainerRuntime, Component {
       image: found.image,
       info: found.info,
     });
-    this.#keepMounts(confined);
     this.log.createdContainer(container);
     this.#fire('created', container, call);
     return { containerId: id };
@@ -467,7 +462,7 @@ export class Engine implements ContainerRuntime, Component {
     config: ContainerConfig,
     what: Pick<ContainerOptions, 'image' | 'info' | 'before'>,
   ): Container {
-    const { clock, ids, random, machine, host, hosted, network, node } = this.#options;
+    const { clock, ids, random, machine, host, hosted, network, node, records, disks } = this.#options;
     const pids =
       sandbox.pids ??
       (config.targetContainerId === undefined ? undefined : this.#containers.get(config.targetContainerId)?.pids) ??
@@ -488,6 +483,7 @@ export class Engine implements ContainerRuntime, Component {
       machine,
       disk: host.disk,
       shared: sandbox.files,
+      savedLayer: disks.open(`layers/${id}`),
       pids,
       onExit: () => this.#fire('stopped', container, this.#exitCauses.get(container) ?? []),
     });
@@ -496,6 +492,9 @@ export class Engine implements ContainerRuntime, Component {
       sharedEnv: config.sharedEnv && this.#variables.acquire(config.sharedEnv, id),
       mounts: config.mounts.map(({ source, ...mount }) => ({ ...mount, source: source.id })),
     });
+    const savedLog = this.#savedLogs.get(id) ?? new SavedLog(records, id);
+    savedLog.attach(container.logs);
+    this.#savedLogs.set(id, savedLog);
     this.#containers.add(id, container);
     this.#logFiles.add();
     return container;
@@ -751,6 +750,8 @@ export class Engine implements ContainerRuntime, Component {
     this.#containers.delete(id);
     this.#logFiles.remove(container);
     this.#fire('deleted', container, call);
+    this.#options.disks.remove(`layers/${id}`);
+    this.#removeSavedLog(id);
     if (container.config.sharedEnv) this.#variables.release(container.config.sharedEnv);
   }
 

@@ -30,14 +30,15 @@ export function mountWhenLookedAt(
   world: () => ContainerWorld,
   since: number,
 ): string[] {
+  const mount = (clock = options.clock): string[] => layer.unobserved(() => mountAll(files, options, world, clock));
   const kind = layer.version === 0 ? kindOf(options) : undefined;
-  if (kind === undefined) return mountAll(files, options, world);
+  if (kind === undefined) return mount();
   let known = outcomes.get(options.image);
   if (!known) outcomes.set(options.image, (known = new Map()));
   const outcome = known.get(kind);
   if (!outcome || options.disk.inodesFree < outcome.inodes) {
     const before = layer.inodes;
-    const leftOut = mountAll(files, options, world);
+    const leftOut = mount();
     if (hasMountInReadOnlyVolume(files)) return leftOut;
     const tops = files.mounts().map(({ path }) => path.split('/')[1]!);
     if (known.size >= MOST_KINDS) known.clear();
@@ -53,7 +54,7 @@ export function mountWhenLookedAt(
     tops,
     put: () => {
       layer.accountInodes(-inodes);
-      layer.asOf(since, () => mountAll(files, options, world, layer));
+      layer.asOf(since, () => mount(layer));
     },
   });
   return [];

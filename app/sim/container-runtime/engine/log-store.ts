@@ -23,6 +23,7 @@ const FULL_PIPE = 64 * 1024;
 
 /** What a container printed, line by line, with times. models containerd's CRI log files */
 export class LogStore {
+  onAppend: (() => void) | undefined;
   readonly #clock: Clock;
   readonly #lines: LogLine[] = [];
   #dropped = 0;
@@ -85,6 +86,7 @@ export class LogStore {
     if (this.#lines.length >= MAX_LINES + ROTATION) this.#rotate();
     this.#trimToSize();
     billSteps(100 + bytes.length);
+    this.onAppend?.();
     this.#notify();
   }
 

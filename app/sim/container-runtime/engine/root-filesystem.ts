@@ -1,6 +1,7 @@
 import type { Clock } from '../../../base/clock/index.ts';
 import type { NetworkNamespace } from '../../network/network.ts';
 import type { ContainerConfig, PodSandboxConfig } from '../cri.ts';
+import type { SavedDisk } from '../records/saved-disk.ts';
 import type { Disk } from '../../linux/filesystem/disk.ts';
 import { FileError, FileSystem, ROOT, baseOf, join, parentOf } from '../../linux/filesystem/filesystem.ts';
 import { FileTree } from '../../linux/filesystem/file-tree.ts';
@@ -249,7 +250,7 @@ function failure(source: string, path: string, readOnly: boolean, cause: 'kind' 
 
 /** /etc/hosts, /etc/hostname and /etc/resolv.conf, which the kubelet and the runtime make for a sandbox: all containers of the Pod share them. */
 export class SandboxFiles extends Late<FileTree> {
-  constructor(sandbox: PodSandboxConfig, addresses: readonly string[], clock: Clock) {
+  constructor(sandbox: PodSandboxConfig, addresses: readonly string[], clock: Clock, saved?: SavedDisk) {
     super(clock, (since) => {
       const tree = new FileTree({ kind: 'ext4', clock: since });
       tree.file('hostname', `${sandbox.hostname}\n`);
@@ -259,6 +260,7 @@ export class SandboxFiles extends Late<FileTree> {
         'resolv.conf',
         `${searches.length > 0 ? `search ${searches.join(' ')}\n` : ''}${servers.map((server) => `nameserver ${server}\n`).join('')}${options.length > 0 ? `options ${options.join(' ')}\n` : ''}`,
       );
+      saved?.attach(tree);
       return tree;
     });
   }

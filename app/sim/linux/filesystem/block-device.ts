@@ -22,7 +22,9 @@ const NAME = 'block';
 export function blockDeviceOf(root: DirectoryNode, bytes: number): BlockNode {
   const known = root.get(NAME);
   if (known instanceof FileNode) {
-    for (const chunk of zeros(bytes - known.size)) known.content.append(chunk);
+    const { size } = known;
+    for (const chunk of zeros(bytes - size)) known.content.append(chunk);
+    if (bytes > size) root.tree.changed(known, [size, bytes]);
     return new BlockNode(known);
   }
   const content = new Content();

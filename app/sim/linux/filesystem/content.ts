@@ -78,6 +78,19 @@ export class Content {
     return this.#chunks;
   }
 
+  /** Views of the bytes in a range. It searches from the end, where most writes are. */
+  slice(from: number, to: number): Uint8Array[] {
+    const parts: Uint8Array[] = [];
+    let end = this.size;
+    for (let index = this.#chunks.length - 1; end > from; index--) {
+      const chunk = this.#chunks[index]!;
+      const start = end - chunk.length;
+      if (start < to) parts.push(chunk.subarray(Math.max(0, from - start), to - start));
+      end = start;
+    }
+    return parts.reverse();
+  }
+
   bytes(): Uint8Array {
     this.#make();
     if (this.#size > limit('container-files')) throw new FileError('EFBIG', limitMessage('container-files'));

@@ -1,5 +1,5 @@
 import type { Clock } from '../../../base/clock/index.ts';
-import { DirectoryNode, FileNode, LinkNode, type Attributes } from './inode.ts';
+import { DirectoryNode, FileNode, LinkNode, type Attributes, type Inode } from './inode.ts';
 import type { Image } from '../../images/image.ts';
 import type { Disk } from './disk.ts';
 import { FileError } from './errors.ts';
@@ -27,6 +27,14 @@ export interface TreeOptions {
   readonly mode?: number;
 }
 
+/** Is told of each change to a tree. */
+export interface TreeObserver {
+  /** Its attributes have changed, and perhaps a range of its bytes. */
+  nodeChanged(node: Inode, bytes?: readonly [from: number, to: number]): void;
+  /** The name leads to another inode, or to none. */
+  entryChanged(directory: DirectoryNode, name: string): void;
+}
+
 /** One file system: a root, what it holds in bytes, and how much it may hold. */
 export class FileTree {
   readonly kind: TreeKind;
@@ -34,6 +42,7 @@ export class FileTree {
   readonly root: DirectoryNode;
   readonly image: Image | undefined;
   limit: number | undefined;
+  observer: TreeObserver | undefined;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #disk: Disk | undefined;
   #used = 0;
@@ -76,14 +85,26 @@ export class FileTree {
     }
   }
 
-  /** Counts changes: whoever keeps a copy sees whether it is old. */
+  /** Makes what every start makes again, so that it need not be saved. */
+  unobserved<T>(make: () => T): T {
+    const { observer } = this;
+    this.observer = undefined;
+    try {
+      return make();
+    } finally {
+      this.observer = observer;
+    }
+  }
+
+  /** Counts changes. */
   get version(): number {
     return this.#version;
   }
 
   /** Something in it changed; says when. */
-  changed(): number {
+  changed(node: Inode = this.root, bytes?: readonly [from: number, to: number]): number {
     this.#version++;
+    this.observer?.nodeChanged(node, bytes);
     return this.now();
   }
 

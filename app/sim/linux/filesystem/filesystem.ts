@@ -308,7 +308,8 @@ export class FileSystem {
     if (from.node instanceof DirectoryNode) throw new FileError('EPERM');
     const to = this.#locate(path, false);
     if (to.node) throw new FileError('EEXIST');
-    if (to.mount.root.tree !== from.mount.root.tree) throw new FileError('EXDEV');
+    if (to.mount.root.tree !== from.mount.root.tree || to.parent.tree !== from.parent.tree)
+      throw new FileError('EXDEV');
     this.#mayChange(to);
     this.#ask('link', to);
     const node = this.#own(from)!;
@@ -344,7 +345,7 @@ export class FileSystem {
     if (!source.node) throw new FileError('ENOENT');
     const target = this.#locate(to, false);
     if (this.#mounts.at(source.path) || this.#mounts.at(target.path)) throw new FileError('EBUSY');
-    if (source.mount !== target.mount) throw new FileError('EXDEV');
+    if (source.mount !== target.mount || source.parent.tree !== target.parent.tree) throw new FileError('EXDEV');
     if (target.path.startsWith(`${source.path}/`)) throw new FileError('EINVAL');
     if (target.node instanceof DirectoryNode && !(source.node instanceof DirectoryNode)) throw new FileError('EISDIR');
     if (target.node instanceof DirectoryNode && !target.node.isEmpty) throw new FileError('ENOTEMPTY');
@@ -354,7 +355,8 @@ export class FileSystem {
     this.#ask('rename', source);
     this.#ask('rename', target);
     checkDepth(target.path, heightOf(source.node));
-    const node = this.#own(source)!;
+    const own = this.#own(source)!;
+    const node = own instanceof DirectoryNode ? own.withoutLower() : own;
     source.parent.take(source.name);
     if (target.node) target.parent.delete(target.name);
     target.parent.set(target.name, node);
@@ -364,7 +366,7 @@ export class FileSystem {
     const node = this.#ownNode('chmod', path, true);
     if (!this.credentials.override && node.uid !== this.credentials.uid) throw new FileError('EPERM');
     node.mode = mode;
-    node.tree.changed();
+    node.tree.changed(node);
   }
 
   changeOwner(path: string, uid: number | undefined, gid: number | undefined, follow = true): void {
@@ -379,14 +381,14 @@ export class FileSystem {
     const own = this.#ownNode('chown', path, follow);
     own.uid = uid ?? own.uid;
     own.gid = gid ?? own.gid;
-    own.tree.changed();
+    own.tree.changed(own);
   }
 
   /** Sets the time of the last change. */
   touch(path: string, mtime: number): void {
     const node = this.#ownNode('utime', path, true);
     node.mtime = mtime;
-    node.tree.changed();
+    node.tree.changed(node);
   }
 
   // ── inside ──

@@ -35,6 +35,11 @@ export abstract class Inode implements Attributes {
     this.mtime = mtime;
   }
 
+  /** False for what the kernel or the runtime makes up. */
+  get isSaved(): boolean {
+    return true;
+  }
+
   /** It is in its tree from now on, or no more. */
   count(isThere: boolean): void {
     if (this.#isCounted === isThere) return;
@@ -81,21 +86,23 @@ export class FileNode extends Inode {
     this.tree.account(bytes.length);
     this.#content.append(bytes);
     this.accountStored();
-    this.mtime = this.tree.changed();
+    this.mtime = this.tree.changed(this, [this.size - bytes.length, this.size]);
   }
 
   writeAt(position: number, bytes: Uint8Array): void {
     this.tree.account(Math.max(0, position + bytes.length - this.size));
+    const from = Math.min(position, this.size);
     this.#content.writeAt(position, bytes);
     this.accountStored();
-    this.mtime = this.tree.changed();
+    this.mtime = this.tree.changed(this, [from, position + bytes.length]);
   }
 
   truncate(size: number): void {
     this.tree.account(size - this.size);
+    const from = Math.min(size, this.size);
     this.#content.truncate(size);
     this.accountStored();
-    this.mtime = this.tree.changed();
+    this.mtime = this.tree.changed(this, [from, Infinity]);
   }
 
   /** A copy for an upper layer. */
@@ -153,6 +160,10 @@ export class DeviceNode extends Inode {
     this.endless = options.endless;
     this.write = options.write;
   }
+
+  override get isSaved(): boolean {
+    return false;
+  }
 }
 
 /** A named end of a socket: it is there, nothing more. */
@@ -173,7 +184,10 @@ export class DirectoryNode extends Inode {
   readonly type = 'directory' as const;
   // Most directories of a container never get any of these, and there are hundreds of thousands of them.
   #entries: Map<string, Inode> | undefined;
-  readonly lower: DirectoryNode | undefined;
+  lower: DirectoryNode | undefined;
+  /** Where it was last put. It may have been removed from there. */
+  parent: DirectoryNode | undefined;
+  name = '';
   #whiteouts: Set<string> | undefined;
   #watchers: Set<() => void> | undefined;
 
@@ -182,31 +196,56 @@ export class DirectoryNode extends Inode {
     this.lower = lower;
   }
 
+  override get isSaved(): boolean {
+    return this.lower?.isSaved ?? true;
+  }
+
   get(name: string): Inode | undefined {
     const own = this.#entries?.get(name);
     if (own || !this.lower || this.#whiteouts?.has(name)) return own;
     const below = this.lower.get(name);
     if (!(below instanceof DirectoryNode)) return below;
     const upper = new DirectoryNode(this.tree, below, below);
-    (this.#entries ??= new Map<string, Inode>()).set(name, upper);
+    this.#put(name, upper);
     return upper;
   }
 
   /** The entry, owned by this layer, so that it may be changed. */
   getOwn(name: string): Inode | undefined {
     const found = this.get(name);
-    if (!(found instanceof FileNode) || found.tree === this.tree) return found;
-    const copy = found.copyTo(this.tree);
+    if (!found || found.tree === this.tree) return found;
+    const copy = copyOf(found, this.tree);
+    if (!copy) return found;
     copy.count(true);
-    (this.#entries ??= new Map<string, Inode>()).set(name, copy);
+    this.#put(name, copy);
+    this.tree.observer?.entryChanged(this, name);
     return copy;
+  }
+
+  /** What this layer itself has under a name. */
+  ownEntry(name: string): Inode | undefined {
+    return this.#entries?.get(name);
+  }
+
+  /** Copies up all that it shows of the lower layer, so that it can move to another path. models overlayfs without redirect_dir */
+  withoutLower(): DirectoryNode {
+    if (!this.lower) return this;
+    for (const name of this.names()) {
+      const entry = this.getOwn(name)!;
+      this.#put(name, entry instanceof DirectoryNode ? entry.withoutLower() : entry);
+      this.tree.observer?.entryChanged(this, name);
+    }
+    this.lower = undefined;
+    this.#whiteouts = undefined;
+    this.tree.changed(this);
+    return this;
   }
 
   set(name: string, node: Inode): void {
     if (node.tree === this.tree) node.count(true);
-    (this.#entries ??= new Map<string, Inode>()).set(name, node);
+    this.#put(name, node);
     this.#whiteouts?.delete(name);
-    this.#changed();
+    this.#changed(name);
   }
 
   delete(name: string): void {
@@ -219,7 +258,7 @@ export class DirectoryNode extends Inode {
     if (node.tree === this.tree && !(node instanceof FileNode && node.links > 0)) node.count(false);
     this.#entries?.delete(name);
     if (this.lower?.get(name)) (this.#whiteouts ??= new Set()).add(name);
-    this.#changed();
+    this.#changed(name);
   }
 
   /** With all that is below it. */
@@ -232,7 +271,7 @@ export class DirectoryNode extends Inode {
   take(name: string): void {
     this.#entries?.delete(name);
     if (this.lower?.get(name)) (this.#whiteouts ??= new Set()).add(name);
-    this.#changed();
+    this.#changed(name);
   }
 
   names(): string[] {
@@ -267,10 +306,24 @@ export class DirectoryNode extends Inode {
     for (const watcher of this.#watchers ?? []) watcher();
   }
 
-  #changed(): void {
-    this.mtime = this.tree.changed();
+  #put(name: string, node: Inode): void {
+    (this.#entries ??= new Map<string, Inode>()).set(name, node);
+    if (!(node instanceof DirectoryNode)) return;
+    node.parent = this;
+    node.name = name;
+  }
+
+  #changed(name: string): void {
+    this.tree.observer?.entryChanged(this, name);
+    this.mtime = this.tree.changed(this);
     this.touched();
   }
+}
+
+/** For an upper layer. Undefined: it is neither a file nor a link. */
+function copyOf(node: Inode, tree: FileTree): Inode | undefined {
+  if (node instanceof LinkNode) return new LinkNode(tree, node, node.target);
+  return node instanceof FileNode ? node.copyTo(tree) : undefined;
 }
 
 /** A directory whose entries are made when they are looked at: /proc. */
@@ -286,6 +339,10 @@ export class VirtualDirectory extends DirectoryNode {
     super(tree, attributes);
     this.#list = options.list;
     this.#find = options.find;
+  }
+
+  override get isSaved(): boolean {
+    return false;
   }
 
   override get(name: string): Inode | undefined {

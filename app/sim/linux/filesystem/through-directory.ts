@@ -26,6 +26,10 @@ class ThroughDirectory extends DirectoryNode {
     return this.#through(name, this.#real.getOwn(name));
   }
 
+  override withoutLower(): DirectoryNode {
+    return this.#real.withoutLower();
+  }
+
   override set(name: string, node: Inode): void {
     this.#real.set(name, node);
   }

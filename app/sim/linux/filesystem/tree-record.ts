@@ -13,7 +13,7 @@ import {
 /** Bytes, or how many zeros. */
 type Chunk = Uint8Array | number;
 
-/** Files as plain data, for what outlives the machine's power. Bytes are shared with the files: those never change them, only replace them. */
+/** A whole tree as plain data: an image's layer, or a disk in formats 1 to 4. Bytes are shared with the files: those never change them, only replace them. */
 export type InodeRecord = Attributes &
   (
     | {

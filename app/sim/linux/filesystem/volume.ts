@@ -11,12 +11,14 @@ import { DeviceNode, DirectoryNode, FileNode, LinkNode, SocketNode, type Inode }
 import { blockDeviceOf } from './block-device.ts';
 import { normalize } from './path.ts';
 import { podsDirectory } from './pods-directory.ts';
-import type { Saved, VolumeRecord } from '../../container-runtime/records/node-records.ts';
-import { recordInode, restoreDirectory, restoreInode, type InodeRecord } from './tree-record.ts';
+import { ONLY_FILE } from '../../container-runtime/records/disk-records.ts';
+import type { SavedDisks } from '../../container-runtime/records/saved-disks.ts';
 import { decodeText } from '../../../base/yaml/decode-text.ts';
 
 /** As in Linux: more than these in one path are taken for a loop. */
 const MAX_LINKS = 40;
+/** Before a volume's id, in the name of its saved disk. */
+const VOLUMES = 'volumes/';
 
 export interface FileEntry {
   readonly content: Bytes;
@@ -40,10 +42,15 @@ export class MemoryVolume implements VolumeDirectory {
   }
 
   get root(): Inode {
+    this.complete();
+    return this.#root();
+  }
+
+  /** Puts in place the files that wait for somebody to look. */
+  complete(): void {
     const late = this.#late;
     this.#late = undefined;
     late?.();
-    return this.#root();
   }
 
   /** A place of the node's own file system: what is there can be another thing at any time. */
@@ -131,11 +138,13 @@ export class MemoryVolume implements VolumeDirectory {
   /** models pkg/volume: SetVolumeOwnership */
   setGroup(gid: number, readOnly = false): void {
     const give = (node: Inode): void => {
+      const { mode: oldMode, gid: oldGid } = node;
       node.gid = gid;
       if (node instanceof DirectoryNode) {
         node.mode |= readOnly ? 0o2550 : 0o2770;
         for (const name of node.names()) give(node.get(name)!);
       } else if (node instanceof FileNode) node.mode |= readOnly ? 0o440 : 0o660;
+      if (node.mode !== oldMode || gid !== oldGid) node.tree.changed(node);
     };
     give(this.root);
   }
@@ -212,19 +221,6 @@ export function isFile(id: string): boolean {
   return id.split('/')[1] === 'containers';
 }
 
-export function saveVolume(volume: MemoryVolume): Saved {
-  const { id, kind, root } = volume;
-  const { version, used, limit } = root.tree;
-  // A new volume may be empty: it is there all the same.
-  const record = (): VolumeRecord => ({
-    id,
-    kind,
-    ...(limit === undefined ? {} : { limitBytes: limit }),
-    root: recordInode(root)!,
-  });
-  return { key: `volumes/${id}`, version, bytes: used, record };
-}
-
 /** The volumes and the own files of one node. `hostPath` volumes are places of the node's own file system. */
 export class MemoryVolumeStore implements VolumeStore {
   readonly #volumes = new Map<string, MemoryVolume>();
@@ -233,17 +229,20 @@ export class MemoryVolumeStore implements VolumeStore {
   /** The node's own files: `/etc/kubernetes/manifests/…`. */
   readonly host: FileTree;
 
-  /** Of all nodes of the cluster. */
-  readonly #shared: Map<string, MemoryVolume>;
+  /** Holds the volumes that are no node's own. */
+  readonly #provider: MemoryVolumeStore | undefined;
+  readonly #saved: SavedDisks | undefined;
 
   constructor(options: {
     clock: Pick<Clock, 'now'>;
     disk?: Disk;
-    shared?: Map<string, MemoryVolume>;
+    provider?: MemoryVolumeStore;
+    saved?: SavedDisks;
     root?: { readonly image: Image; readonly lower: DirectoryNode };
   }) {
     this.#clock = options.clock;
-    this.#shared = options.shared ?? new Map();
+    this.#provider = options.provider;
+    this.#saved = options.saved;
     this.disk = options.disk ?? new Disk();
     this.host = new FileTree({ kind: 'ext4', clock: this.#clock, ...options.root, disk: this.disk });
     for (const path of [
@@ -287,27 +286,30 @@ export class MemoryVolumeStore implements VolumeStore {
       ...(limitBytes === undefined ? {} : { limit: limitBytes }),
       ...(kind === 'disk' ? { disk: this.disk } : {}),
     });
-    return this.#keep(new MemoryVolume(id, kind, () => tree.root));
+    return this.#keepTree(id, kind, tree);
   }
 
   createFile(id: string): MemoryVolume {
     const known = this.#volumes.get(mapKey(id));
     if (known) return known;
     this.disk.addInodes(1);
+    const saved = this.#saved?.open(VOLUMES + id);
     const file = new Late(this.#clock, (clock) => {
       this.disk.addInodes(-1);
-      return new FileTree({ kind: 'ext4', clock, disk: this.disk }).file('file', '', { mode: 0o666 });
+      const tree = new FileTree({ kind: 'ext4', clock, disk: this.disk });
+      const empty = tree.file(ONLY_FILE, '', { mode: 0o666 });
+      saved?.attach(tree);
+      return tree.root.get(ONLY_FILE) ?? empty;
     });
     return this.#keep(new MemoryVolume(id, 'disk', () => file.value));
   }
 
   createShared(name: string): MemoryVolume {
-    const known = this.#shared.get(name);
-    if (known) return known;
-    const tree = new FileTree({ kind: 'ext4', device: '/dev/sdb', clock: this.#clock });
-    const volume = new MemoryVolume(`shared/${name}`, 'disk', () => tree.root);
-    this.#shared.set(name, volume);
-    return volume;
+    if (this.#provider) return this.#provider.createShared(name);
+    const id = `shared/${name}`;
+    return (
+      this.get(id) ?? this.#keepTree(id, 'disk', new FileTree({ kind: 'ext4', device: '/dev/sdb', clock: this.#clock }))
+    );
   }
 
   blockDevice(name: string, bytes: number): MemoryVolume {
@@ -319,7 +321,7 @@ export class MemoryVolumeStore implements VolumeStore {
     return this.#volumes.get(mapKey(id));
   }
 
-  /** What a container that was there before has mounted; a place that was not saved in time is empty. */
+  /** What a container that was there before has mounted. A volume that was not saved is empty. */
   mounted(id: string): MemoryVolume {
     if (id.startsWith('host:')) return this.hostPath(id.slice('host:'.length)).directory;
     if (id.startsWith('block/')) return this.blockDevice(id.slice('block/'.length), 0);
@@ -327,51 +329,20 @@ export class MemoryVolumeStore implements VolumeStore {
     return isFile(id) ? this.createFile(id) : this.create(id, 'disk');
   }
 
-  /** All that this machine's disk holds beside containers, for its records. */
-  *saved(): Generator<Saved> {
-    yield this.#savedHost();
-    for (const volume of this.#volumes.values()) yield saveVolume(volume);
-  }
-
-  /** The part of `saved()` that holds these mounts. A termination log starts empty, so it needs no record yet. */
-  *savedBehind(mounts: readonly VolumeDirectory[]): Generator<Saved> {
-    if (mounts.some(({ id }) => id.startsWith('host:'))) yield this.#savedHost();
-    for (const { id } of mounts) {
-      const volume = this.get(id);
-      if (volume && !isFile(id)) yield saveVolume(volume);
-    }
-  }
-
-  #savedHost(): Saved {
-    const { host } = this;
-    return { key: 'host', version: host.version, bytes: host.used, record: () => recordInode(host.root) };
-  }
-
-  /** The disk as it was. */
-  restore({
-    host,
-    volumes,
-  }: {
-    readonly host: InodeRecord | undefined;
-    readonly volumes: readonly VolumeRecord[];
-  }): void {
-    if (host) restoreDirectory(this.host.root, host);
-    for (const { id, kind, limitBytes, root } of volumes) {
-      if (root.type === 'directory') {
-        const volume = id.startsWith('shared/') ? this.mounted(id) : this.create(id, kind);
-        volume.root.tree.limit = limitBytes;
-        restoreDirectory(volume.root as DirectoryNode, root);
-      } else {
-        const tree = new FileTree({ kind: 'ext4', clock: this.#clock, disk: this.disk });
-        const file = restoreInode(tree, root);
-        this.#keep(new MemoryVolume(id, kind, () => file));
-      }
+  /** Brings back the volumes that were saved. */
+  restore(): void {
+    for (const { name, kind } of this.#saved?.unopened ?? []) {
+      if (!name.startsWith(VOLUMES)) continue;
+      const id = name.slice(VOLUMES.length);
+      if (kind === 'memory') this.create(id, kind);
+      else this.mounted(id);
     }
   }
 
   remove(id: string): void {
     this.#volumes.get(id)?.root.tree.release();
     this.#volumes.delete(id);
+    this.#saved?.remove(VOLUMES + id);
   }
 
   removeBelow(folder: string): void {
@@ -437,6 +408,12 @@ export class MemoryVolumeStore implements VolumeStore {
       return linksLeft > 0 ? this.#find(resolved, linksLeft - 1) : undefined;
     }
     return node;
+  }
+
+  #keepTree(id: string, kind: MemoryVolume['kind'], tree: FileTree): MemoryVolume {
+    const volume = new MemoryVolume(id, kind, () => tree.root);
+    this.#saved?.open(VOLUMES + id, { kind, isSavedAtOnce: true, willSave: () => volume.complete() }).attach(tree);
+    return this.#keep(volume);
   }
 
   #keep(volume: MemoryVolume): MemoryVolume {

@@ -11,5 +11,17 @@ export interface HardwareRecords {
   list<T>(prefix: string): Iterable<readonly [key: string, record: T]>;
 }
 
+/** Has changes that are too frequent for an entry each, as a file has. */
+export interface Unsaved {
+  readonly kind: 'files' | 'log';
+  /** Puts and deletes the records of all changes since the last call. */
+  save(): void;
+}
+
+export interface DiskTimeline extends HardwareRecords {
+  /** So every moment of the history has the files as they were then. */
+  saveBeforeNextEntry(unsaved: Unsaved): unknown;
+}
+
 /** Followed by a machine's name, the key of the record of its power. */
 export const INSTANCES = '/sim/cloud/instances/';

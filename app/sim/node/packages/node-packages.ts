@@ -112,7 +112,7 @@ export class NodePackages {
     this.#services.reload();
   }
 
-  /** Programs are not stored with the disk, so each start has them all. */
+  /** A new disk has the programs of all packages, and so has one that was saved in formats 1 to 4. */
   removeAbsentPrograms(): void {
     for (const [name, { files }] of NODE_PACKAGES) {
       if (this.versionOf(name)) continue;

@@ -195,13 +195,9 @@ it('has the rules that iptables-save prints, also when they are out of date', as
 it('needs no API server, and leaves nothing behind', async () => {
   const onControlPlane = (line: string, ms = 100) => typeOnNode(bench.cluster, line, 0, ms);
   await onControlPlane('mv /etc/kubernetes/manifests/kube-apiserver.yaml /root', 40_000);
-  const {
-    trace,
-    timeline,
-    nodes: [node],
-  } = bench.cluster;
+  const { trace, timeline } = bench.cluster;
   const marks = () => {
-    node!.engine.save(true);
+    timeline.saveFiles();
     return [trace.last, timeline.past.entries.length];
   };
   const journal = await onControlPlane('journalctl', 1);
