@@ -8,6 +8,11 @@ import { SimCluster } from './sim-cluster.ts';
 const SETTLE_MS = 40_000;
 /** A template's life is over before any cluster made from it begins. */
 const AGE_MS = 120_000;
+/**
+ * A cluster that resumes takes its seed from the `seq` of its last entry. With the real count, each change to what is saved would
+ * change the names and timings in recordings. Any number would do, and the recordings were made with this one.
+ */
+const TEMPLATE_SEQ = 1_027;
 /** Beside those that `keep` names. */
 const MAX_RECENT = 3;
 
@@ -34,7 +39,7 @@ export async function buildTemplate({ shape, seed, startAt }: TemplateSpec): Pro
   } finally {
     await cluster.close();
   }
-  return cluster.timeline.imageAt();
+  return { ...cluster.timeline.imageAt(), seq: TEMPLATE_SEQ };
 }
 
 /** The state of a settled, empty cluster of each shape. Starting from one takes a fraction of the time of an install. */

@@ -8,14 +8,13 @@
 // however large the file or the directory is.
 import type { NodeType } from '../../linux/filesystem/inode.ts';
 import type { InodeRecord } from '../../linux/filesystem/tree-record.ts';
+import { ONLY_FILE } from '../../linux/filesystem/volume.ts';
 import type { NodeRecords } from './node-records.ts';
 import type { ContentRecord, PieceRecord } from './saved-content.ts';
 
 export const ROOT_INODE = 0;
 /** The name of the disk with a machine's own files. */
 export const HOST_DISK = 'host';
-/** The name of the one file in the tree of a volume that is a file. */
-export const ONLY_FILE = 'file';
 
 export interface DiskRecord {
   /** `host`, `volumes/ID`, `layers/CONTAINER` or `sandbox-files/SANDBOX` */

@@ -102,7 +102,7 @@ export function restoreDirectory(directory: DirectoryNode, record: InodeRecord):
   Object.assign(directory, { mode, uid, gid, mtime });
 }
 
-export function restoreInode(tree: FileTree, record: InodeRecord): Inode {
+function restoreInode(tree: FileTree, record: InodeRecord): Inode {
   if (record.type === 'directory') {
     const directory = new DirectoryNode(tree, record);
     restoreDirectory(directory, record);

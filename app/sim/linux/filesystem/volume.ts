@@ -11,7 +11,6 @@ import { DeviceNode, DirectoryNode, FileNode, LinkNode, SocketNode, type Inode }
 import { blockDeviceOf } from './block-device.ts';
 import { normalize } from './path.ts';
 import { podsDirectory } from './pods-directory.ts';
-import { ONLY_FILE } from '../../container-runtime/records/disk-records.ts';
 import type { SavedDisks } from '../../container-runtime/records/saved-disks.ts';
 import { decodeText } from '../../../base/yaml/decode-text.ts';
 
@@ -19,6 +18,8 @@ import { decodeText } from '../../../base/yaml/decode-text.ts';
 const MAX_LINKS = 40;
 /** Before a volume's id, in the name of its saved disk. */
 const VOLUMES = 'volumes/';
+/** The name of the one file in the tree of a volume that is a file. */
+export const ONLY_FILE = 'file';
 
 export interface FileEntry {
   readonly content: Bytes;
