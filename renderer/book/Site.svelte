@@ -81,16 +81,11 @@
     <Contents {parts} current={reading ? chapterLink(reading.id) : page.link} sections={page.sections} />
   {/snippet}
   {#if reading}
-    <ChapterPage
-      {reading}
-      {outline}
-      unfoldsAll={preferences.unfoldsAll}
-      showsExamTips={preferences.plan?.exam !== undefined}
-    >
+    <ChapterPage {reading} {outline} unfoldsAll={preferences.unfoldsAll} plan={preferences.plan}>
       {#snippet invitation()}
         <p class="invitation">
-          <strong>Do this chapter</strong> in <a href="index.html#the-app">the Orrery app</a>, which has the cluster,
-          the files and the live map that it mentions:
+          <strong>Do this chapter</strong> in <a href="index.html#the-app">the Orrery app</a>, which has its cluster and
+          its files:
           <code>orrery --open {reading.id}</code>
         </p>
       {/snippet}

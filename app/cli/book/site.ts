@@ -9,7 +9,7 @@ import { GOALS } from '../../shared/goals/goals.ts';
 import { minutesLeftIn, planOf } from '../../shared/goals/plan.ts';
 import { blankRecords } from '../labs-tool/blank-records.ts';
 import { referencePages } from './reference-pages.ts';
-import type { LinkedDocument } from './site-search.ts';
+import type { LinkedDocument, NamedPage } from './site-search.ts';
 import { whatIfPage } from './what-if-page.ts';
 
 /** The index shows this chapter's first figure. */
@@ -19,6 +19,7 @@ interface Site {
   readonly map: SiteMap;
   readonly pages: readonly SitePage[];
   readonly documents: readonly LinkedDocument[];
+  readonly namedPages: readonly NamedPage[];
 }
 
 /** @throws if a chapter, a figure or a link is broken @public */
@@ -48,7 +49,18 @@ export function siteOf(labs: string, homepage: string | undefined): Site {
     map: { chapters, homepage, featured: linksTo(featured), plans: linksTo(plans), reference: linksTo(others) },
     pages: pages.map((page) => withLinks(page, linkOf)),
     documents: course.reference.searchable.map((one) => ({ ...one, link: linkOf(one.id) })),
+    namedPages: pages.flatMap(namedPage),
   };
+}
+
+/** The pages that have no document in the search's index. */
+function namedPage({ link, title, description: excerpt, content }: SitePage): NamedPage[] {
+  const page = { link, title, excerpt, names: [title] };
+  if (content.type === 'what-if') return [{ ...page, section: 'Practice' }];
+  if (content.type === 'glossary' || content.type === 'topics') return [{ ...page, section: 'Reference' }];
+  if (content.type !== 'plan') return [];
+  const { exam } = GOALS[content.plan.id];
+  return [{ ...page, section: 'Plan', names: exam ? [exam] : [title, `${content.plan.id} plan`] }];
 }
 
 const linksTo = (pages: readonly PageLink[]): PageLink[] => pages.map(({ title, link }) => ({ title, link }));

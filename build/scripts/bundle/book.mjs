@@ -21,9 +21,9 @@ export async function writeBook(folder) {
     throw new Error(`${folder} is not a folder that can be written to. Name another with --out.`, { cause });
   }
   const { siteOf } = await tsImport('../../../app/cli/book/site.ts', import.meta.url);
-  const { map, pages, documents } = siteOf(path.join(root, 'labs'), process.env['ORRERY_HOMEPAGE']);
+  const { map, pages, documents, namedPages } = siteOf(path.join(root, 'labs'), process.env['ORRERY_HOMEPAGE']);
   const writePage = await pageWriter();
-  const modules = [...(await bundleReader(assets)), ...(await bundleSearch(assets, documents))];
+  const modules = [...(await bundleReader(assets)), ...(await bundleSearch(assets, documents, namedPages))];
   writeFileSync(path.join(assets, 'licenses.txt'), licencesOf(modules));
   copyFileSync(path.join(root, 'build/resources/icons/32x32.png'), path.join(assets, 'icon.png'));
   copyFileSync(path.join(root, 'build/resources/readme/window.png'), path.join(assets, 'window.png'));
@@ -60,10 +60,10 @@ async function bundleReader(outDir) {
   return 'output' in result ? result.output[0].moduleIds : [];
 }
 
-/** @param {string} outDir @param {unknown} documents @returns {Promise<string[]>} the bundled modules */
-async function bundleSearch(outDir, documents) {
+/** @param {string} outDir @param {unknown} documents @param {unknown} pages @returns {Promise<string[]>} the bundled modules */
+async function bundleSearch(outDir, documents, pages) {
   const contents = `import { siteSearch } from './app/cli/book/site-search.ts';
-    globalThis.searchBook = siteSearch(${JSON.stringify(documents)});`;
+    globalThis.searchBook = siteSearch(${JSON.stringify(documents)}, ${JSON.stringify(pages)});`;
   const { metafile } = await esbuild.build({
     stdin: { contents, resolveDir: root },
     outfile: path.join(outDir, 'search.js'),

@@ -113,6 +113,37 @@ export const BOOK_TESTS = {
     assert.equal(await page.getByRole('navigation').count(), 0);
     await page.close();
   },
+  async 'the search finds a plan, What if and the glossary by name'(page) {
+    await open(page, 'index.html');
+    await page.keyboard.press('/');
+    for (const [query, link] of Object.entries({ CKA: 'plan-cka', 'what if': 'what-if', glossary: 'glossary' })) {
+      await page.getByRole('textbox', { name: 'Search the book' }).fill(query);
+      await page.locator(`dialog a:first-of-type[href="${link}.html"]`).waitFor();
+    }
+    await page.close();
+  },
+  async 'the large diagram can be closed on a phone, also after scrolling sideways'(page) {
+    await page.setViewportSize(PHONE);
+    await open(page, 'architecture.html');
+    await page.getByRole('button', { name: 'Open large' }).click();
+    for (const left of [0, 1000]) {
+      await page.getByRole('dialog').evaluate((sheet, to) => sheet.scrollTo(to, 0), left);
+      const box = await page.getByRole('button', { name: 'Close', exact: true }).boundingBox();
+      assert.ok(box && box.x >= 0 && box.x + box.width <= PHONE.width, `Close is at ${box?.x} px.`);
+    }
+    await page.close();
+  },
+  async 'a chapter says that it ends the chosen plan, or is not in it'(page) {
+    const turning = page.getByRole('navigation', { name: 'Previous and next chapter' });
+    await open(page, 'plan-ship.html');
+    await page.locator('main a[href$=".html"]').last().click();
+    await turning.getByText('This is the last chapter of the plan “Ship my app”.').waitFor();
+    await open(page, 'kubeadm.html');
+    await turning.getByText('This chapter is not in the plan “Ship my app”').waitFor();
+    await page.getByRole('combobox', { name: 'Reading order' }).selectOption('');
+    await turning.locator('p').waitFor({ state: 'detached' });
+    await page.close();
+  },
   async 'the five questions print on the two sides of one sheet'(page) {
     await open(page, 'troubleshooting.html');
     for (const format of ['A4', 'Letter']) {

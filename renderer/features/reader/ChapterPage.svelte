@@ -2,7 +2,8 @@
   import type { Snippet } from 'svelte';
   import type { Reading } from '../../../app/contracts/lab/reading.ts';
   import { chapterLink } from '../../../app/shared/book/anchors.ts';
-  import type { OutlinePart } from '../../../app/shared/book/outline.ts';
+  import { goalAround, type OutlinePart } from '../../../app/shared/book/outline.ts';
+  import type { Goal } from '../../../app/shared/goals/goal.ts';
   import { termFinder } from '../../../app/shared/term-finder.ts';
   import Fold from '../../ui/Fold.svelte';
   import Link from '../../ui/Link.svelte';
@@ -20,12 +21,13 @@
   interface Props {
     reading: Reading;
     outline: readonly OutlinePart[];
+    /** The reader's choice, whether or not it has this chapter. */
+    plan: Goal | undefined;
     unfoldsAll: boolean;
-    showsExamTips: boolean;
     /** How to do the chapter. */
     invitation?: Snippet;
   }
-  const { reading, outline, unfoldsAll, showsExamTips, invitation }: Props = $props();
+  const { reading, outline, plan, unfoldsAll, invitation }: Props = $props();
   // svelte-ignore state_referenced_locally
   provideTextHost({ findTerms: termFinder(reading.terms) });
   const part = $derived(outline.find(({ chapters }) => chapters.some(({ id }) => id === reading.id)));
@@ -36,6 +38,12 @@
       { rel: 'prev', label: 'Previous', chapter: order[index - 1] },
       { rel: 'next', label: 'Next', chapter: order[index + 1] },
     ];
+  });
+  const planNote = $derived.by(() => {
+    if (!plan) return undefined;
+    if (!goalAround(reading.id, plan))
+      return `This chapter is not in the plan “${plan.title}”, so Previous and Next follow the whole book.`;
+    return neighbours[1]!.chapter ? undefined : `This is the last chapter of the plan “${plan.title}”.`;
   });
 </script>
 
@@ -73,7 +81,7 @@
         <Html html={block.html} />
         <Fold label="Result" open={unfoldsAll}><p class="result"><Prose text={block.answer} /></p></Fold>
       </div>
-    {:else if block.type !== 'aside' || block.kind !== 'exam' || showsExamTips}<TextBlock {block} />{/if}
+    {:else if block.type !== 'aside' || block.kind !== 'exam' || plan?.exam}<TextBlock {block} />{/if}
   {/each}
   <DocsLinks links={reading.links} />
 </article>
@@ -81,6 +89,7 @@
   {#each neighbours as { rel, label, chapter } (rel)}
     {#if chapter}<Link to={chapterLink(chapter.id)} {rel}><small>{label}</small> {chapter.title}</Link>{/if}
   {/each}
+  {#if planNote}<p>{planNote}</p>{/if}
 </nav>
 <Definition />
 
@@ -145,6 +154,12 @@
   nav :global([rel='next']) {
     grid-column: 2;
     text-align: right;
+  }
+  nav p {
+    grid-column: 1 / -1;
+    margin: 0;
+    color: var(--muted);
+    font-size: var(--size-2);
   }
   small {
     display: block;

@@ -119,7 +119,7 @@
     {/snippet}
     {#if reading}
       {#key reading}
-        <ChapterPage {reading} {outline} unfoldsAll={reader.unfoldsAll} showsExamTips={order?.exam !== undefined} />
+        <ChapterPage {reading} {outline} unfoldsAll={reader.unfoldsAll} plan={order} />
       {/key}
     {:else if rounds}
       <article aria-label={WHAT_IF_PAGE.title}>

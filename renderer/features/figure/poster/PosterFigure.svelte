@@ -79,6 +79,17 @@
     width: clamp(1000px, 100%, max(1110px, (100vh - 200px) * 2.07));
     margin-inline: auto;
   }
+  /* The controls, Close among them, stay on the screen meanwhile. */
+  .large :global(.head) {
+    position: sticky;
+    left: 0;
+    max-width: calc(100vw - 40px);
+  }
+  @media (width < 480px) {
+    .large :global(.flows button) {
+      padding-inline: 3px;
+    }
+  }
   @media print {
     figure.lesson-figure.poster {
       page: picture;
