@@ -127,7 +127,10 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
   });
 
   test('is named untouched only if it defines what the check misses', async () => {
-    await open({}, { 'web.yaml': settings('slow'), 'other.yaml': settings('slow', 'other') });
+    const files = { 'web.yaml': settings('slow'), 'other.yaml': settings('slow', 'other'), 'first.yaml': service(80) };
+    await open({ solve: ['kubectl apply -f first.yaml', APPLY] }, files);
+    expect(await told()).not.toContain('web.yaml');
+    await bench.play(['kubectl apply -f first.yaml']);
     expect(await told()).toContain(`When the file is ready, run \`${APPLY}\`.`);
     await bench.play(['kubectl create configmap web --from-literal=mode=none']);
     save('other.yaml', `# Only a comment\n${settings('slow', 'other')}`);

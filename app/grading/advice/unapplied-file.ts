@@ -76,7 +76,7 @@ async function firstUnapplied(uses: FileUses, inquiry: Inquiry): Promise<Found |
   const firstAmong = async (some: readonly Candidate[]): Promise<Found | undefined> => {
     for (const file of some) {
       const found = await examine(file, inquiry);
-      if (found) return found;
+      if (found && (file.isEdited || !(await comesLater(file, candidates, uses, inquiry)))) return found;
     }
     return undefined;
   };
@@ -88,6 +88,21 @@ async function firstUnapplied(uses: FileUses, inquiry: Inquiry): Promise<Found |
   if (!file) return unsaved ?? firstAmong(candidates.filter(({ isEdited }) => isEdited));
   const standings = await standingsOf(file, step.applies.namespace, inquiry.subjects, context);
   return { file, text: declared.text, standings };
+}
+
+/** The solution first applies another file, whose objects are still missing. The order can matter, as for a PriorityClass. */
+async function comesLater(
+  { sending }: Candidate,
+  candidates: readonly Candidate[],
+  { sendings }: FileUses,
+  { subjects, context }: Inquiry,
+): Promise<boolean> {
+  const before = sending ? sendings.slice(0, sendings.indexOf(sending)) : [];
+  const earlier = candidates.filter((one) => one.sending && before.includes(one.sending));
+  const standings = await Promise.all(
+    earlier.map((one) => standingsOf(one, one.sending?.namespace, subjects, context)),
+  );
+  return standings.flat().some(({ live }) => !live);
 }
 
 /** A file that is no manifest: a patch, or an input of Helm. */
