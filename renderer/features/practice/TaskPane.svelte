@@ -34,7 +34,7 @@
   let { task, chapters, workspaces, ontype }: Props = $props();
   provideTextHost({ type: (command, machine) => ontype(command, machine) });
   let scroller = $state<HTMLElement>();
-  let answerField = $state<TaskAnswer>();
+  let answerField = $state<ReturnType<typeof TaskAnswer>>();
   let isChecking = $state(false);
   const canCheck = $derived(workspaces.isLive && !isChecking && !task.isSolved);
   const examConditions = $derived(workspaces.current?.examConditions ?? false);
@@ -109,7 +109,7 @@
     {#if task.statement.question}
       <TaskAnswer
         bind:this={answerField}
-        consequence="Your work is not checked until you do."
+        consequence="Until then, nothing is checked."
         question={task.statement.question}
         answer={task.answer}
         isLocked={task.isSolved}
