@@ -81,7 +81,8 @@ export class SavedDisk implements TreeObserver {
   }
 
   save(): void {
-    if (this.#hasWholeRecord) this.#records.delete(this.#name);
+    const hadWholeRecord = this.#hasWholeRecord;
+    if (hadWholeRecord) this.#records.delete(this.#name);
     this.#hasWholeRecord = false;
     if (this.#isRemoved) return this.#deleteRecords();
     const tree = this.#tree!;
@@ -93,7 +94,8 @@ export class SavedDisk implements TreeObserver {
     if (!this.#inodes) {
       this.#inodes = new SavedInodes(this.#records, this.#key, tree);
       this.nodeChanged(tree.root);
-      this.#noteAllChanges(tree.root);
+      // Otherwise it began as its image, and each change since then has been noted.
+      if (hadWholeRecord || this.#options.isSavedAtOnce || !tree.root.lower) this.#noteAllChanges(tree.root);
     }
     this.#inodes.save(this.#changedEntries ?? new Map(), this.#changedNodes ?? new Map());
     this.#changedEntries = undefined;
