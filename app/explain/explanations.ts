@@ -8,8 +8,10 @@ import { Rehearsals } from './rehearsal/rehearsals.ts';
 import { RecentRequests } from './request/recent-requests.ts';
 import { JourneyStore } from './store/journey-store.ts';
 import { LatestRequest } from './traffic/latest-request.ts';
+import { seenRequest } from './traffic/seen-request.ts';
 import { SentRequests } from './traffic/sent-requests.ts';
 import { Visitors } from './traffic/visitors.ts';
+import type { Investigation, SeenRequest } from './why/investigation.ts';
 import { clusterTime, Why } from './why/why.ts';
 
 /** The object cache, journeys, Why and visitors of one cluster. Journeys are recorded from now until it is disposed. */
@@ -54,6 +56,12 @@ export class Explanations implements Disposable {
   readonly requestedAt = ({ metadata: { uid } }: KubeObject): number | undefined => {
     const visit = this.visitors.recent.at(-1);
     return visit?.failure && visit.entry.service?.metadata.uid === uid ? Infinity : this.latestRequest.sentAt.get(uid);
+  };
+
+  readonly seenRequests = (context: Investigation): readonly SeenRequest[] => {
+    const visit = this.visitors.state === 'off' ? undefined : this.visitors.recent.at(-1);
+    const visited = visit && seenRequest(visit, context);
+    return [...this.latestRequest.results, ...(visited ? [visited] : [])];
   };
 
   /** The cache, if something has used it. */

@@ -1,5 +1,6 @@
 import { OrreryError } from '../base/errors/index.ts';
 import type { Diagnosis, DiagnosisCause, Problem } from '../contracts/explain/diagnosis.ts';
+import { isWarning, toneOf } from '../shared/diagnosis-tone.ts';
 import { kindWord, namespaceFlag } from '../shared/kubectl.ts';
 import { groupBy } from '../shared/diagram/group-by.ts';
 import { groupedByCause } from '../shared/problem-groups.ts';
@@ -55,7 +56,9 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
     }
     explanations.objects.requireWatched('Pod', namespace);
     const onlyNamespace = explanations.objects.onlyNamespaceOf('Pod');
-    if (values.json) return JSON.stringify({ problems, onlyNamespace });
+    const warned = await why.warned(namespace);
+    const warnings = warned.map(({ object, summary }) => ({ object, summary }));
+    if (values.json) return JSON.stringify({ problems, warnings, onlyNamespace });
     // A provider's component has no object that could be listed.
     const failing = failingComponents(architecture).map(
       (one) => `${titleOfReading(one)} is failing. ${one.evidence}\n  ${one.command}`,
@@ -65,7 +68,9 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
     const found = formatProblems(problems, onlyNamespace);
     // An empty list comes last, so that the first line never reassures too early.
     const sections =
-      problems.length > 0 ? [found, ...undecided] : [...undecided, found, ...formatNoted(await why.noted(namespace))];
+      problems.length > 0
+        ? [found, ...undecided]
+        : [...undecided, ...formatWarned(warned.map(({ object }) => object)), found];
     return [...failing, ...sections, ...hidden].join('\n\n') + hint;
   }
   const diagnosis = await why.diagnose(await parseTarget(positionals.join('/'), namespace, explanations));
@@ -116,15 +121,15 @@ function formatInProgress(inProgress: readonly Problem[], problems: readonly Pro
   return others.length > 0 ? [under('Still in progress, so it is too early to tell:', others)] : [];
 }
 
-/** A real cluster has many notes, so each namespace gets one line. */
-function formatNoted(noted: readonly ObjectRef[]): string[] {
-  if (!noted[0]) return [];
-  const lines = [...groupBy(noted, ({ namespace }) => namespace ?? 'cluster-wide')].map(
+/** A real cluster has many warnings, so each namespace gets one line. */
+function formatWarned(warned: readonly ObjectRef[]): string[] {
+  if (!warned[0]) return [];
+  const lines = [...groupBy(warned, ({ namespace }) => namespace ?? 'cluster-wide')].map(
     ([namespace, objects]) =>
       `  ${namespace}: ${objects.map(({ kind, name }) => `${kindWord(kind)}/${name}`).join(', ')}`,
   );
-  const example = noted.find(({ kind }) => kind === 'Service') ?? noted[0];
-  const heading = 'These objects have a note on something that may be a mistake:';
+  const example = warned.find(({ kind }) => kind === 'Service') ?? warned[0];
+  const heading = 'These objects have a warning:';
   return [[heading, ...lines.sort(), `To read one: ${commandFor({ object: example })}`].join('\n')];
 }
 
@@ -148,12 +153,31 @@ export function formatCauses(causes: readonly DiagnosisCause[], lastLabel: strin
 
 const LAST_LABELS = { broken: 'Root cause: ', waiting: 'In progress: ', unknown: '' };
 
-function formatDiagnosis({ verdict, summary, causes, commands, changedBy }: Diagnosis): string {
-  if (verdict === 'healthy') return summary;
+function formatCommands(commands: readonly string[]): string | undefined {
+  return commands[0] && `To find this yourself:\n  ${[...new Set(commands)].join('\n  ')}`;
+}
+
+function formatWarnings({ headline, notes }: Diagnosis): string {
+  const warnings = notes.filter(isWarning);
+  const lines = warnings.flatMap(({ summary, evidence = [] }) => [
+    `  Warning: ${summary}`,
+    ...evidence.map((line) => `      ${line}`),
+  ]);
+  const sections = [
+    [headline, ...lines].join('\n'),
+    notes.flatMap((note) => (isWarning(note) ? [] : note.summary)).join(' '),
+    formatCommands(warnings.flatMap(({ commands = [] }) => commands)),
+  ];
+  return sections.filter(Boolean).join('\n\n');
+}
+
+function formatDiagnosis(diagnosis: Diagnosis): string {
+  const { verdict, summary, causes, commands, changedBy } = diagnosis;
+  if (verdict === 'healthy') return toneOf(diagnosis) === 'warning' ? formatWarnings(diagnosis) : summary;
   const sections = [
     formatCauses(causes, LAST_LABELS[verdict]),
     changedBy && `Last related change:\n  ${changedBy}`,
-    commands.length > 0 && `To find this yourself:\n  ${commands.join('\n  ')}`,
+    formatCommands(commands),
   ];
   return sections.filter(Boolean).join('\n\n');
 }

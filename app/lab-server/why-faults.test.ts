@@ -376,7 +376,7 @@ it.each(Object.entries(CASES))('diagnoses the case %s', async (namespace, [targe
 });
 
 it.each(Object.entries(NOTES))('has only a note on the case %s', async (namespace, [target, words]) => {
-  const note = { verdict: 'healthy', summary: expect.stringMatching(`Note: .*${words}`) as string };
+  const note = { verdict: 'healthy', summary: expect.stringMatching(`not counted as unhealthy.*${words}`) as string };
   await expect.poll(() => lab.why(`${target} -n ${namespace}`), DELIVERY).toMatchObject(note);
 });
 

@@ -89,9 +89,9 @@ async function untilBackOff(namespace: string): Promise<void> {
 }
 
 it.each([
-  ['nslookup', /^Deployment web is healthy.* could not look up the name cellar at its last try, \d+s ago\./],
-  ['port', /^Deployment web is healthy.* could not connect to store:80 /],
-  ['dropped', /^Deployment web is healthy.* could not connect to store:80 /],
+  ['nslookup', /^Deployment web is not counted.* could not look up the name cellar at its last try, \d+s ago\./],
+  ['port', /^Deployment web is not counted.* could not connect to store:80 .* has no port 80\. It has port 81\./],
+  ['dropped', /^Deployment web is not counted.* could not connect to store:80 .*NetworkPolicy deny/],
   ['internet', /^Deployment web is healthy.* www\.example\.org .* the simulator has no internet/],
   ['same-setting', /^Deployment web is healthy.* the nginx directive "resolver" is not simulated/],
 ])('passes on the fact of the case %s', (namespace, fact) => said(namespace).toMatch(fact));
@@ -101,8 +101,8 @@ it('says nothing of misses in the search list, or of a probe', async () => {
   await said('probe').toBe(ONLY_PORT);
 });
 
-it('states three facts at most', async () => {
-  expect((await answer('many')).match(/could not look up/g)).toHaveLength(3);
+it('tells every failed look-up', async () => {
+  expect((await answer('many')).match(/could not look up/g)).toHaveLength(5);
 });
 
 it('tells of a name for the Pod and what is in front of it, until a try succeeds', async () => {
@@ -130,7 +130,7 @@ it('tells of a changed file until the program itself reads it again', async () =
   await said('read-again').toBe(ONLY_READY);
   expect(await exec('file', 'cat /etc/nginx/conf.d/a.conf; curl -s cellar; nginx -t')).toBe(0);
   await said('file').toMatch(
-    /^Deployment web is healthy(?!.*cellar).* \/etc\/nginx\/conf.d\/a.conf \(ConfigMap conf\) changed/,
+    /^Deployment web is not counted(?!.*cellar).* \/etc\/nginx\/conf.d\/a.conf \(ConfigMap conf\) changed/,
   );
   await said('setting').toContain('not simulated');
   for (const namespace of ['file', 'setting']) {

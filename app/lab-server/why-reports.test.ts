@@ -64,7 +64,7 @@ const CASES: Record<string, [target: string, answer: RegExp, ...Manifest[]]> = {
   'stand-in': ['svc/web', /^healthy: .*uses a stand-in/, deployment({ image: 'mongo:7' }), service()],
   'stand-in-job': [
     'job/web',
-    /has completed. But .*stand-in/,
+    /has completed. .*stand-in/,
     withSpec('Job', { template: { spec: podSpec({ image: 'node:20' }, { restartPolicy: 'Never' }) } }),
   ],
   'stand-in-crash': [

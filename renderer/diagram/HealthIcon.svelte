@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Health } from '../../app/contracts/explain/health.ts';
 
-  let { health }: { health: Health } = $props();
+  let { health, hasWarning = false }: { health: Health; hasWarning?: boolean } = $props();
 
   /** Each state has its own shape, so that none depends on colour. */
   const MARKS: Readonly<Record<Exclude<Health, 'none'>, string>> = {
@@ -12,11 +12,12 @@
     terminating: 'M4 6h4',
     idle: '',
   };
+  const EXCLAMATION = 'M6 3.4v3M6 8.5v.1';
 </script>
 
 {#if health !== 'none'}
   <svg class={health} width="12" height="12" aria-hidden="true">
-    <circle cx="6" cy="6" r="5.3" /><path d={MARKS[health]} />
+    <circle cx="6" cy="6" r="5.3" /><path d={hasWarning ? EXCLAMATION : MARKS[health]} />
   </svg>
 {/if}
 

@@ -32,6 +32,7 @@
 <h2>{title}</h2>
 <ul>
   {#each STATES as [health, text] (health)}<li><HealthIcon {health} />{text}</li>{/each}
+  <li><HealthIcon health="waiting" hasWarning />Has a warning</li>
 </ul>
 {#snippet lines(entries: string[][])}
   <ul>

@@ -5,6 +5,7 @@ import type { Answer, TaskResult } from '../../contracts/practice/index.ts';
 import { emptyStep } from '../../course/progress/progress.ts';
 import { questionView } from '../../course/run/views.ts';
 import { remarksOn } from '../../practice/today/remarks.ts';
+import { isAlarming, toneOf } from '../../shared/diagnosis-tone.ts';
 import { shownChecks } from '../../shared/map/held-back/open-questions.ts';
 import { markdownOf } from '../../workspaces/step-brief.ts';
 import type { Bench } from './bench.ts';
@@ -29,8 +30,8 @@ function toldOfAnswer({ verdict, feedback = '' }: Partial<QuestionView> = {}): T
 
 async function whyLink(objects: readonly ObjectRef[], { explanations }: Bench): Promise<string[]> {
   for (const object of objects) {
-    const { verdict } = await explanations.why.diagnose(object).catch(() => ({ verdict: 'healthy' }));
-    if (verdict === 'broken' || verdict === 'unknown') return [`Why? (${object.kind} ${object.name})`];
+    const diagnosis = await explanations.why.diagnose(object).catch(() => undefined);
+    if (diagnosis && isAlarming(toneOf(diagnosis))) return [`Why? (${object.kind} ${object.name})`];
   }
   return [];
 }

@@ -10,12 +10,40 @@ export interface DiagnosisCause {
   readonly evidence?: readonly string[];
 }
 
+/** What is worth knowing about an object that does not count as unhealthy. */
+export interface DiagnosisNote {
+  /** `warning`: something fails, or is probably a mistake. `limit`: what the check could not see. `info`: a plain fact. */
+  readonly level: 'warning' | 'limit' | 'info';
+  readonly summary: string;
+  readonly object?: ObjectRef | undefined;
+  readonly evidence?: readonly string[] | undefined;
+  /** The commands that show the same evidence. */
+  readonly commands?: readonly string[] | undefined;
+}
+
+/** How an object is shown: green, amber, grey or red. */
+export type DiagnosisTone = 'good' | 'warning' | 'waiting' | 'bad';
+
+/** An object that is shown amber or red, with its warnings or its symptom. */
+export interface Flag {
+  readonly object: ObjectRef;
+  readonly tone: Extract<DiagnosisTone, 'warning' | 'bad'>;
+  /** `2 warnings` */
+  readonly brief: string;
+  readonly summary: string;
+}
+
 /** The answer to "Why?". */
 export interface Diagnosis {
   readonly healthy: boolean;
   /** `waiting`: work is in progress and nothing blocks it. `unknown`: there is a symptom, and no cause was found. */
   readonly verdict: 'healthy' | 'broken' | 'waiting' | 'unknown';
+  /** The first thing to say: the symptom, how many warnings there are, or the object's state. */
+  readonly headline: string;
+  /** The whole answer as one text, with the words of the notes. */
   readonly summary: string;
+  /** Only a healthy object has any. The warnings come first. */
+  readonly notes: readonly DiagnosisNote[];
   /** From the symptom to the root cause, which comes last. */
   readonly causes: readonly DiagnosisCause[];
   /** The commands that show the same evidence. */
@@ -47,4 +75,6 @@ export interface FaultMark {
   readonly summary: string;
   /** Its cause has changed, and it waits for the next try. It is told under the map, and not drawn. */
   readonly isPast?: boolean;
+  /** It only repeats a {@link Flag}. It yields to what else the map says of the object, and is not told under the map. */
+  readonly tone?: Flag['tone'];
 }

@@ -1,4 +1,4 @@
-import type { Problem } from '../../contracts/explain/diagnosis.ts';
+import type { Flag, Problem } from '../../contracts/explain/diagnosis.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { Ingress, Service } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
@@ -15,6 +15,8 @@ import { plainText } from '../why/why.ts';
 export interface Diagnosed {
   /** As the title bar counts them. */
   readonly problems: readonly (Omit<Problem, 'cause'> & { readonly cause?: string })[];
+  /** Every object that Why shows amber or red, also one that the title bar does not count. */
+  readonly flags?: readonly Flag[];
   /** Traffic that NetworkPolicies stop. Without `to`: to all of a Service's Pods. */
   readonly blocked: readonly { readonly from: ObjectRef; readonly to?: ObjectRef }[];
 }

@@ -238,3 +238,12 @@ test('draws the cluster-scoped objects that have a card on the map', () => {
   ]);
   expect(nodes.map(({ ref }) => ref.name)).toEqual(['standard']);
 });
+
+test('a warning makes an object amber, and a fault that only Why sees makes it red', () => {
+  const settings = make('ConfigMap', 'settings');
+  const flag = { object: refOf(settings), brief: '1 warning', summary: 'Flux undid a change.' };
+  const drawn = (tone: 'warning' | 'bad') =>
+    graphOf([settings], undefined, '', { problems: [], blocked: [], flags: [{ ...flag, tone }] }).nodes[0];
+  expect(drawn('warning')).toMatchObject({ health: 'waiting', briefStatus: '1 warning', warning: flag.summary });
+  expect(drawn('bad')).toMatchObject({ health: 'failed', status: flag.summary });
+});

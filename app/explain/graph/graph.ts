@@ -2,6 +2,7 @@ import { describeObject } from '../../cluster/descriptions/index.ts';
 import { Members } from '../../cluster/descriptions/members.ts';
 import { versionOf } from '../../cluster/map/version.ts';
 import { workloadOf } from '../../cluster/map/workload.ts';
+import type { Flag } from '../../contracts/explain/diagnosis.ts';
 import type { GraphEdge, GraphNode, ObjectGraph } from '../../contracts/explain/graph.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { Scope } from '../../contracts/explain/scope.ts';
@@ -81,6 +82,10 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
     nodes.set(missing.id, { ...missing, health: 'failed' });
     edges.set(key, { ...edge, state: 'broken' });
   }
+  for (const flag of diagnosed?.flags ?? []) {
+    const node = nodes.get(idOf(flag.object));
+    if (node && !isInTrouble(node) && node.health !== 'terminating') nodes.set(node.id, flagged(node, flag));
+  }
   const used = new Set([...nodes.values()].map(({ ref }) => ref.namespace));
   const emptyNamespaces = source
     .list('Namespace')
@@ -90,6 +95,12 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
 }
 
 const isInTrouble = ({ health }: GraphNode): boolean => health === 'failed' || health === 'waiting';
+
+function flagged(node: GraphNode, { tone, brief, summary }: Flag): GraphNode {
+  if (tone === 'bad') return { ...node, health: 'failed', status: summary, briefStatus: brief };
+  const status = [node.status, brief].filter(Boolean).join(' · ');
+  return { ...node, health: 'waiting', status, briefStatus: brief, warning: summary };
+}
 
 export function idOf(ref: ObjectRef): string {
   return `${qualifiedKind(ref)}/${ref.namespace ?? ''}/${ref.name}`;

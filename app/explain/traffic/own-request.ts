@@ -21,6 +21,8 @@ export interface DrawnRequest extends MappedTraffic {
   /** Why it failed. */
   readonly explain: (context: Investigation) => Finding | undefined;
   readonly request: NonNullable<TrafficView['request']>;
+  /** Undefined if its packets were not seen. */
+  readonly outcome?: Outcome;
 }
 
 /** Undefined if there is no way to draw. */
@@ -44,6 +46,7 @@ export function drawRequest(own: OwnRequest, context: Investigation): DrawnReque
   return {
     asked: entry.rule?.owner ?? entry.service,
     explain: (fresh) => whyFailed(outcome, fresh),
+    outcome,
     pods,
     map: { ...map, stations },
     request: { path, failure, summary: summaryOf(own, outcome) },

@@ -28,7 +28,7 @@ export interface Finding {
   readonly state?: 'waiting' | 'unknown';
   /** A specification only suggests it. It raises no alarm, but may be the cause of a failure that was seen. */
   readonly isNote?: boolean | undefined;
-  /** A note on what healthy clusters often have. Its object's Why tells it, and the list of notes does not. */
+  /** A note on what healthy clusters often have. It is told as a plain fact, and not as a warning. */
   readonly isUsual?: boolean;
   /** A failure whose evidence is out of date. It waits for the next try. */
   readonly isPast?: boolean;
@@ -56,6 +56,8 @@ export interface Analyzer<T = KubeObject> {
   readonly kinds?: readonly string[];
   /** Undefined: nothing is wrong in this analyzer's area. */
   analyze(object: Stored<T>, context: Investigation): Finding | undefined;
+  /** What only a specification suggests, where an object can have several such mistakes at once. */
+  notes?(object: Stored<T>, context: Investigation): (Finding | undefined)[];
 }
 
 /** Follows one line of a container's log to a cause that the cluster's current state confirms. */
@@ -101,6 +103,10 @@ export function gistOf(finding: Finding): Finding[] {
 /** A failure has been followed by a change, and no try has decided yet. */
 export const awaitsNextTry = (finding: Finding): boolean =>
   rootOf(finding).state === 'waiting' && chainOf(finding).some(({ isPast }) => isPast);
+
+/** A component or a node is part of the chain. */
+export const involvesMachine = (finding: Finding): boolean =>
+  chainOf(finding).some(({ component, object }) => component !== undefined || object?.kind === 'Node');
 
 /** Drops a finding that only says that work is in progress. */
 export function faultOnly(finding: Finding | undefined): Finding | undefined {

@@ -34,7 +34,7 @@ test.each([
 
 test('a Pod that only it can reach gets a reservation', async () => {
   expect((await whyAbout([podOf('one')], listening('127.0.0.1', 80))).summary).toMatch(
-    /ready\. But .*127.0.0.1:80 only/,
+    /unhealthy\. Note: .*127.0.0.1:80 only/,
   );
 });
 
@@ -55,12 +55,12 @@ test('it notices a reused tag from the node, or from imageIDs that can be compar
   const beside = async (imageID: string): Promise<string> =>
     (await whyAbout([...SERVICE, podOf('two', { status: { imageID } })], { provider: 'context' })).summary;
   expect(await beside('sha256:bb')).toContain('Pod one and Pod two run different builds of app:v1');
-  for (const imageID of ['sha256:aa', 'r.example/app@sha256:bb']) expect(await beside(imageID)).not.toContain('But');
+  for (const imageID of ['sha256:aa', 'r.example/app@sha256:bb']) expect(await beside(imageID)).not.toContain('Note:');
 });
 
 test.each([
-  [undefined, /no controller has written its status/],
-  [{ observedGeneration: -1 }, /no controller has reconciled it yet/],
+  [undefined, /No controller has written its status/],
+  [{ observedGeneration: -1 }, /No controller has reconciled it yet/],
   [{ conditions: [{ type: 'Ready', status: 'True', observedGeneration: 1 }] }, /its latest change yet/],
   [{ observedGeneration: 2, conditions: [{ type: 'Seen', observedGeneration: 1 }] }, /for this kind\.$/],
   [{ observedGeneration: 'f3a' }, /for this kind\.$/],

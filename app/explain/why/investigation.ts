@@ -34,6 +34,27 @@ export interface InvestigationOptions {
   readonly versions?: (object: KubeObject) => readonly ObjectVersion[];
   /** When the learner or the visitors last sent a request to it. */
   readonly requestedAt?: (service: KubeObject) => number | undefined;
+  /** The latest requests of the learner and the visitors, oldest first. */
+  readonly seenRequests?: ((context: Investigation) => readonly SeenRequest[]) | undefined;
+}
+
+/** A request that went to or through some objects. */
+export interface SeenRequest {
+  /** On the cluster's clock. */
+  readonly at: number;
+  /** Of the objects about which its result says something. */
+  readonly uids: ReadonlySet<string>;
+  readonly failure?: {
+    readonly summary: string;
+    /** The app itself answered with an error, which no object can show to be over. */
+    readonly isAnswer: boolean;
+    /** Its root cause when it was sent, if one was found. */
+    readonly cause: Finding | undefined;
+    /** Its root cause now. */
+    readonly explain: (context: Investigation) => Finding | undefined;
+    /** How the response begins. */
+    readonly quote: () => string | undefined;
+  };
 }
 
 const podsByLabels = ({ objects }: Investigation): LabelIndex<Stored<Pod>> =>
@@ -50,6 +71,7 @@ export class Investigation extends ObjectIndex {
   readonly read: NonNullable<InvestigationOptions['read']>;
   readonly versions: NonNullable<InvestigationOptions['versions']>;
   readonly requestedAt: InvestigationOptions['requestedAt'];
+  readonly seenRequests: InvestigationOptions['seenRequests'];
   /** The window asks again and again, so costly questions are left out. */
   readonly isPolled: boolean;
   readonly now: number;
@@ -61,6 +83,7 @@ export class Investigation extends ObjectIndex {
   #machines: readonly MachineView[] | undefined;
   readonly #analyzers: readonly Analyzer[];
   readonly #findings = new Map<string, Finding | undefined>();
+  readonly #notes = new Map<string, readonly Finding[]>();
   readonly #nodeParts = new Map<string, unknown>();
   readonly #indexes = new Map<unknown, unknown>();
   /** The objects whose diagnoses are under way, the first asked first. */
@@ -77,6 +100,7 @@ export class Investigation extends ObjectIndex {
     const known = new Map<KubeObject, readonly ObjectVersion[]>();
     this.versions = (object) => known.get(object) ?? known.set(object, versions(object)).get(object)!;
     this.requestedAt = options.requestedAt;
+    this.seenRequests = options.seenRequests;
     this.now = now;
     this.#analyzers = analyzers;
     this.standIns = new Set(cluster.capability('standIns')?.list());
@@ -142,12 +166,28 @@ export class Investigation extends ObjectIndex {
   readonly suspect = (object: Stored<KubeObject>): Finding | undefined =>
     this.once(object.metadata.uid, () => {
       this.#path.push(object);
-      const finding = firstFinding(this.#analyzers, (analyzer) =>
-        (analyzer.kinds?.includes(object.kind) ?? true) ? analyzer.analyze(object, this) : undefined,
-      );
+      const analyzers = this.#analyzers.filter(({ kinds }) => kinds?.includes(object.kind) ?? true);
+      const found: (Finding | undefined)[] = [];
+      const finding = firstFinding(analyzers, (analyzer) => {
+        found.push(analyzer.analyze(object, this));
+        return found.at(-1);
+      });
+      if (!finding || finding.isNote) {
+        const further = analyzers.flatMap((analyzer) => analyzer.notes?.(object, this) ?? []).map((one) => asNote(one));
+        this.#notes.set(
+          object.metadata.uid,
+          [...found, ...further].filter((one) => one !== undefined),
+        );
+      }
       this.#path.pop();
-      return finding;
+      return finding ?? this.#notes.get(object.metadata.uid)?.[0];
     });
+
+  /** All the notes of an object without a failure. */
+  notesOf(object: Stored<KubeObject>): readonly Finding[] {
+    this.suspect(object);
+    return this.#notes.get(object.metadata.uid) ?? [];
+  }
 
   /** Like {@link suspect}, for an object without which the asker cannot work. A circle of such objects is a deadlock. */
   readonly waitsFor = (object: Stored<KubeObject>): Finding | undefined => {

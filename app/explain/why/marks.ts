@@ -7,7 +7,8 @@ import { refOf } from '../objects/object-source.ts';
 import { isFinished, isReady } from '../objects/pods.ts';
 import { componentDown } from './causes/components.ts';
 import { wrongTargetPort } from './causes/ports.ts';
-import { chainOf } from './finding.ts';
+import { chainOf, involvesMachine } from './finding.ts';
+import { listFlags } from './flags.ts';
 import type { Investigation } from './investigation.ts';
 import { named } from './words.ts';
 
@@ -26,6 +27,12 @@ export function faultMarks(context: Investigation): FaultMark[] {
     ...objects.list<Service>('Service').flatMap((service) => portMarks(service, context)),
     ...nextTry(context),
   ];
+}
+
+/** What Why shows amber or red. The map draws a failing component or node itself, and not again at all that depends on it. */
+export function flagMarks(context: Investigation): FaultMark[] {
+  const flags = listFlags(context, (fault) => !involvesMachine(fault));
+  return flags.map(({ object, tone, brief, summary }) => ({ object, tone, wordings: [brief], summary }));
 }
 
 /** After a repair, the line under the map says what the cluster waits for. */

@@ -110,7 +110,9 @@ describe('zero replicas', () => {
   test('leave a Service without endpoints, which is only a note', async () => {
     const objects = [...atZero(), serviceOf()];
     expect(await listed(objects)).toEqual([]);
-    expect(await whyOver([...objects, ...KNOWN_KINDS], CONTEXT).noted()).toMatchObject([{ kind: 'Service' }]);
+    expect(await whyOver([...objects, ...KNOWN_KINDS], CONTEXT).warned()).toMatchObject([
+      { object: { kind: 'Service' } },
+    ]);
   });
 
   test('count for a Service behind an Ingress', async () => {
@@ -156,7 +158,7 @@ describe('a named targetPort that a selected Pod lacks', () => {
 
 describe('the list of notes', () => {
   const noted = async (objects: KubeObject[], provider: 'context' | 'kind' = 'context'): Promise<string[]> =>
-    (await whyOver([...objects, ...KNOWN_KINDS], { provider }).noted()).map(({ kind }) => kind);
+    (await whyOver([...objects, ...KNOWN_KINDS], { provider }).warned()).map(({ object }) => object.kind);
 
   test('leaves out a DaemonSet that wants no Pod, and its Service', async () => {
     const spec = { template: { ...template, spec: { nodeSelector: { gpu: 'true' }, containers: [] } } };

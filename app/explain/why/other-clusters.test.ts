@@ -57,7 +57,7 @@ describe('a DaemonSet that matches no node', () => {
   test.each(['context', 'kind', 'sim'] as const)('on %s, has a note that names its selector', async (provider) => {
     const { healthy, summary } = await whyAbout([setOf({ disk: 'sdd' })], { provider });
     expect(healthy).toBe(true);
-    expect(summary).toMatch(/Note: DaemonSet agent wants no Pod.*disk=sdd/);
+    expect(summary).toMatch(/unhealthy\. DaemonSet agent wants no Pod.*disk=sdd/);
   });
 
   test('leaves its Service without endpoints, which is no alarm on a context', async () => {

@@ -1,17 +1,14 @@
+import type { Flag } from '../../contracts/explain/diagnosis.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
-import { isSystemObject } from '../../shared/namespaces.ts';
-import { isAutomatic } from '../graph/visibility.ts';
-import { refOf } from '../objects/object-source.ts';
-import { isActive } from '../objects/pods.ts';
 import { WEBHOOK_KINDS } from './causes/admission.ts';
 import { balancedServers } from './causes/machines.ts';
 import { nodeDown } from './causes/node-down.ts';
 import { ROUTE_KINDS } from './causes/route-kinds.ts';
-import { podsOf } from './causes/simulator-limits.ts';
-import { slowCrashLoopNote } from './causes/slow-crash-loop.ts';
-import { awaitsNextTry, chainOf, faultOnly, type Finding } from './finding.ts';
+import { awaitsNextTry, faultOnly, type Finding } from './finding.ts';
+import { warningFlag } from './flags.ts';
 import { FLUX_KINDS } from './flux/objects.ts';
 import type { Investigation } from './investigation.ts';
+import { ownWarningsOf } from './notes.ts';
 
 /** Kinds whose health the list of problems reports. */
 const LISTED_KINDS = [
@@ -38,6 +35,9 @@ const LISTED_KINDS = [
   ...FLUX_KINDS,
 ];
 
+/** Further kinds whose warnings are listed. */
+const WARNED_KINDS = ['NetworkPolicy', 'RoleBinding', 'ClusterRoleBinding', 'ServiceAccount'];
+
 type Listed = [Stored<KubeObject>, Finding];
 
 /** A change is no repair, so the object stays a problem until the next try decides. */
@@ -54,17 +54,14 @@ function listedObjects(context: Investigation, namespace: string | undefined): S
     .filter(({ metadata }) => !metadata.ownerReferences?.some(isListed));
 }
 
-/** A Pod's note is listed at its workload, and not again at each Service and route in front of it. */
-function deservesLook(object: Stored<KubeObject>, context: Investigation): boolean {
-  const pods = ['Service', 'Node'].includes(object.kind) ? [] : podsOf(object, context).filter(isActive);
-  if (slowCrashLoopNote(pods, context)) return true;
-  if (isSystemObject(refOf(object)) || isAutomatic(object)) return false;
-  const findings = [object, ...pods].map(context.suspect);
-  return findings.some((finding) => finding?.isNote && !chainOf(finding).some(({ isUsual }) => isUsual));
+/** The objects without a failure that have a warning. */
+export function listWarned(context: Investigation, namespace?: string): Flag[] {
+  const neverFailing = WARNED_KINDS.flatMap((kind) => context.objects.list(kind, namespace));
+  return [...listedObjects(context, namespace), ...neverFailing].flatMap((object) => {
+    const warnings = context.diagnose(object) ? [] : ownWarningsOf(object, context);
+    return warnings.length > 0 ? warningFlag(object, warnings) : [];
+  });
 }
-
-export const listNoted = (context: Investigation, namespace?: string): Stored<KubeObject>[] =>
-  listedObjects(context, namespace).filter((object) => !context.diagnose(object) && deservesLook(object, context));
 
 /** The unhealthy objects. */
 export function listProblems(context: Investigation, namespace?: string, isWanted = isProblem): Listed[] {

@@ -1,6 +1,6 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import type { Diagnosis, DiagnosisCause, Problem } from '../../contracts/explain/diagnosis.ts';
+import type { Diagnosis, DiagnosisCause, Flag, Problem } from '../../contracts/explain/diagnosis.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject, Pod } from '../../contracts/k8s/index.ts';
@@ -20,11 +20,13 @@ import { showStrayReturns } from './causes/line-ends.ts';
 import { adminLockedOut } from './causes/lost-data.ts';
 import { apiServerNode } from './causes/machines.ts';
 import { awaitsNextTry, chainOf, gistOf, rootOf, type Finding } from './finding.ts';
+import { faultOf, verdictOf } from './flags.ts';
 import { gitOrigin } from './flux/origin.ts';
-import { healthySummary } from './healthy.ts';
+import { healthyDiagnosis } from './healthy.ts';
 import { Investigation } from './investigation.ts';
 import { LookUps, type LookUp } from './look-ups.ts';
-import { isProblem, listNoted, listProblems } from './problems.ts';
+import { isProblem, listProblems, listWarned } from './problems.ts';
+import { RecentLogs } from './recent-logs.ts';
 import { joined, plainText, toldAsOne } from './words.ts';
 import type { ComponentLog } from '../../contracts/explain/component-log.ts';
 import { componentLog, withLog } from './component-log.ts';
@@ -43,6 +45,7 @@ interface WhySources {
   readonly journeys: JourneyStore;
   readonly versions?: Investigation['versions'];
   readonly requestedAt?: Investigation['requestedAt'];
+  readonly seenRequests?: Investigation['seenRequests'];
 }
 
 export function clusterTime(cluster: Cluster): number {
@@ -53,10 +56,12 @@ export function clusterTime(cluster: Cluster): number {
 export class Why {
   readonly #cluster: Cluster;
   readonly #sources: WhySources;
+  readonly #recentLogs: RecentLogs;
 
   constructor(sources: WhySources) {
     this.#cluster = sources.cluster;
     this.#sources = sources;
+    this.#recentLogs = new RecentLogs(sources, () => clusterTime(sources.cluster));
   }
 
   /** @throws `not-found` */
@@ -80,12 +85,14 @@ export class Why {
       });
     }
     const lookUps = new LookUps();
-    const finding = await this.examine((context) => withOlderBuild(context.diagnose(object), context), lookUps);
+    const finding = await this.examine((context) => withOlderBuild(faultOf(object, context), context), lookUps);
     if (finding) return this.#report(finding, first);
-    // A reservation may come from a log too.
-    const { summary = '' } =
-      (await this.examine((context) => ({ summary: healthySummary(object, context) }), lookUps)) ?? {};
-    return { healthy: true, verdict: 'healthy', summary, causes: [], commands: [] };
+    // A note may come from a log too.
+    return this.#answer(
+      (context) => healthyDiagnosis(object, context),
+      () => [],
+      lookUps,
+    );
   }
 
   /** Reads from the nodes what a question needs. On a real cluster, only they show why the control plane is down. */
@@ -145,9 +152,14 @@ export class Why {
     return listProblems(await this.investigation(), namespace, (finding) => !isProblem(finding)).map(problemOf);
   }
 
-  /** The objects without a failure that have a note on what may be a mistake. */
-  async noted(namespace?: string): Promise<ObjectRef[]> {
-    return listNoted(await this.investigation(), namespace).map(refOf);
+  /** The objects without a failure that have a warning. */
+  async warned(namespace?: string): Promise<Flag[]> {
+    return listWarned(await this.withRecentLogs(), namespace);
+  }
+
+  /** Sends no request while the cache is current, and still knows the logs behind the latest answers. */
+  withRecentLogs(): Promise<Investigation> {
+    return this.investigation(this.#recentLogs.get);
   }
 
   /** Also finds what shows only in logs, by reading those of one Pod of each workload. */
@@ -180,18 +192,27 @@ export class Why {
   /** Without waiting for the API server. */
   lastKnown(log?: Investigation['logIfRead'], lookUp?: LookUp): Investigation {
     const cluster = this.#cluster;
-    const { objects, versions, requestedAt } = this.#sources;
+    const { objects, versions, requestedAt, seenRequests } = this.#sources;
     // What the window polls reads nothing but the cache.
     const readers = lookUp && { lookUp, read: (ref: ObjectRef) => objects.read(ref) };
-    const sources = { cluster, objects, log, versions, requestedAt, ...readers };
+    const sources = { cluster, objects, log, versions, requestedAt, seenRequests, ...readers };
     return new Investigation({ ...sources, analyzers: ANALYZERS, now: clusterTime(cluster) });
   }
 
   /** Answers a question, reading the container logs and other facts that it turns out to need. */
-  async examine(
+  examine(
     question: (context: Investigation) => Finding | undefined,
     lookUps = new LookUps(),
   ): Promise<Finding | undefined> {
+    return this.#answer(question, chainOf, lookUps);
+  }
+
+  /** @param findingsIn those whose Pods' logs are read first */
+  async #answer<T>(
+    question: (context: Investigation) => T,
+    findingsIn: (answer: T) => Finding[],
+    lookUps: LookUps,
+  ): Promise<T> {
     const logs = new Map<string, readonly string[] | undefined>();
     for (let round = 0; ; round++) {
       const wanted = new Map<string, LogQuery>();
@@ -200,12 +221,12 @@ export class Why {
         if (!logs.has(key)) wanted.set(key, query);
         return logs.get(key);
       }, lookUps.get);
-      const finding = question(context);
+      const answer = question(context);
       const inChain = [...wanted].filter(([, { pod }]) =>
-        chainOf(finding).some(({ object }) => object?.name === pod.name),
+        findingsIn(answer).some(({ object }) => object?.name === pod.name),
       );
       const reads = inChain.length > 0 || round > 0 ? inChain : [...wanted];
-      if ((reads.length === 0 && lookUps.isComplete) || round === LOG_ROUNDS) return finding;
+      if ((reads.length === 0 && lookUps.isComplete) || round === LOG_ROUNDS) return answer;
       await lookUps.read();
       await Promise.all(
         reads.slice(0, LOGS_PER_ROUND).map(async ([key, query]) => logs.set(key, await this.#logLines(query))),
@@ -215,23 +236,27 @@ export class Why {
 
   async #logLines(query: LogQuery): Promise<string[] | undefined> {
     // A log that cannot be read only makes the diagnosis less specific.
-    return readLog(this.#cluster.pollingClient ?? this.#cluster.client, query, LOG_LINES).then(
+    const lines = await readLog(this.#cluster.pollingClient ?? this.#cluster.client, query, LOG_LINES).then(
       logLinesOf,
       () => undefined,
     );
+    if (lines) this.#recentLogs.keep(query, lines);
+    return lines;
   }
 
   async #report(finding: Finding, context: Investigation): Promise<Diagnosis> {
     const chain = chainOf(finding);
     const root = rootOf(finding);
-    const verdict = root.state ?? 'broken';
+    const verdict = verdictOf(finding);
     if (verdict === 'waiting' && this.#cluster.capability('time')?.state.paused) chain.push(PAUSED);
     const summary = toldAsOne(gistOf(finding));
     const origin = verdict === 'broken' && gitOrigin(chain, context);
     return {
       healthy: false,
       verdict,
+      headline: plainText(finding.summary),
       summary: origin ? joined([summary, plainText(origin)]) : summary,
+      notes: [],
       causes: chain.map((one) =>
         causeOf(origin && one === finding ? { ...one, evidence: [...(one.evidence ?? []), origin] } : one),
       ),
@@ -274,7 +299,7 @@ function outdated(ref: ObjectRef, verb: 'read' | 'stored', because: Finding, con
   const own = known && context.diagnose(known);
   // The outage has spread to this object.
   if (own && rootOf(own) === rootOf(because)) return own;
-  const lastState = known && (own?.summary ?? healthySummary(known, context));
+  const lastState = known && (own?.summary ?? healthyDiagnosis(known, context).summary);
   const summary = `The current state of ${ref.kind} ${ref.name} cannot be ${verb}.`;
   return { summary, object: ref, evidence: [lastState && `Last known: ${lastState}`], because };
 }

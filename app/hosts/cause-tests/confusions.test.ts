@@ -38,7 +38,7 @@ test('a change to a mirror Pod leads to its file', async () => {
     headers: { 'content-type': 'application/json-patch+json' },
     body: [{ op: 'replace', path: '/spec/containers/0/image', value: 'nginx:1.27' }],
   });
-  await said(`pod/${SCHEDULER} -n kube-system`).toMatch(/ready\. But .* only mirrors .*kube-scheduler.yaml on node/);
+  await said(`pod/${SCHEDULER} -n kube-system`).toMatch(/Warning: .* only mirrors .*kube-scheduler.yaml on node/);
 });
 
 test.each(['kube-scheduler.bak', 'backup.yaml'])('an edit beside the copy %s is reported', async (copy) => {
@@ -69,9 +69,9 @@ test('a fault that the new template may share stays the root cause', async () =>
 test('working Pods of an older template get a warning, and scaling is no new template', async () => {
   await apply(workload('ReplicaSet', { resources: { limits: { cpu: '1' } } }));
   await apply(workload('ReplicaSet', { resources: { limits: { cpu: '1' } } }, { replicas: 2 }));
-  await said('rs/web').toMatch(/^ReplicaSet web is healthy: all its Pods are ready\.(?!.*But)/);
+  await said('rs/web').toMatch(/^ReplicaSet web is healthy: all its Pods are ready\.(?!.*Warning:)/);
   await apply(workload('ReplicaSet', { image: 'nginx:1.28' }, { replicas: 2 }));
-  await said('rs/web').toMatch(/is healthy.* But Pod \S+ still has an older Pod template/);
+  await said('rs/web').toMatch(/Warning: Pod \S+ still has an older Pod template/);
 });
 
 test("a cluster's address, tried from the learner's computer, leads to lab http", async () => {

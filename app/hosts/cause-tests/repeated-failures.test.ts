@@ -131,7 +131,7 @@ test('the list names the objects with notes, and an idle Service is a fault once
   await lab.apply('own', shop, service({ ports: [{ port: 80, targetPort: 9090 }] }));
   await lab.apply('default', deployment({}, {}, { replicas: 0 }), service());
   await lab.advance(20);
-  await said('why').toMatch(/^No unhealthy[^]*\n {2}default: service\/web\n {2}own: service\/web\n/);
+  await said('why').toMatch(/^These objects have a warning:\n {2}default: service\/web\n {2}own: service\/web\n/);
   await said('why svc/web -n own').toMatch(/is 9090, but Pod \S+ declares port 8080\. Its stand-in/);
   await lab.run('clock resume');
   await lab.run('http web');
@@ -148,7 +148,7 @@ test('a server that has opened its port since the last probe is still starting',
 
 test('an externalName that is an IP address is a fault once a look-up has failed', async () => {
   await lab.apply('default', manifest('Service', 'db', { spec: { type: 'ExternalName', externalName: '10.244.9.9' } }));
-  await said('why').toMatch(/^No unhealthy[^]*default: service\/db/);
+  await said('why').toMatch(/^These objects have a warning:[^]*default: service\/db[^]*No unhealthy/);
   await lab.apply('default', deployment(script('while :; do wget -T 2 -qO- db 2>/dev/null; sleep 5; done')));
   await lab.advance(30);
   await root('svc/db').toContain('is the IP address 10.244.9.9');

@@ -44,7 +44,7 @@ test("a Service is healthy only while every node's rules match its endpoints", a
   await lab.advance(60);
   await why().toMatch(/^No unhealthy/);
   await lab.run('component stop kube-controller-manager');
-  await why('deploy/web').toMatch(/is healthy.* But .*kube-controller-manager is stopped/);
+  await why('deploy/web').toMatch(/Warning: .*kube-controller-manager is stopped/);
 });
 
 test.each(['container-runtime', 'kubelet'])('an API that answers without its %s is available', async (unit) => {
@@ -75,7 +75,7 @@ test('a Pod that was deleted by force still runs where its kubelet is stopped', 
   await apply(set('worker-2'));
   await lab.cluster.client.raw('DELETE', '/api/v1/namespaces/default/pods/web-0?gracePeriodSeconds=0');
   await lab.advance(15);
-  await why('sts/web').toContain('a second copy of Pod web-0 still runs on worker-1');
+  await why('sts/web').toContain('A second copy of Pod web-0 still runs on worker-1');
 });
 
 test('two schedulers that share a Lease keep each other from working', async () => {
@@ -131,19 +131,21 @@ describe.skipIf(!hasGit)('Flux', () => {
   test('a healthy workload has a reservation while commits cannot reach it', async () => {
     const repo = await start('stuck', { 'web.yaml': web() });
     await lab.advance(10);
-    await why('deploy/web -n stuck').toMatch(/^Deployment web is healthy: all its Pods are ready\.(?!.*(But|Flux))/);
+    await why('deploy/web -n stuck').toMatch(
+      /^Deployment web is healthy: all its Pods are ready\.(?!.*(Warning:|Flux))/,
+    );
     await repo.kubectl('label deploy web edited=yes');
     await lab.advance(55);
-    await why('deploy/web -n stuck').toMatch(/is healthy.* Flux undid a change to metadata.labels.edited/);
+    await why('deploy/web -n stuck').toMatch(/Warning: Flux undid a change to metadata.labels.edited/);
     await repo.push({ 'values.yaml': 'colour: blue' }, 0);
-    await why('deploy/web -n stuck').toMatch(/But .*looks for a newer one every 20s/);
+    await why('deploy/web -n stuck').toMatch(/Warning: .*looks for a newer one every 20s/);
     await lab.advance(21);
-    await why('deploy/web -n stuck').toMatch(/But Flux cannot deliver.*values.yaml/);
+    await why('deploy/web -n stuck').toMatch(/Warning: Flux cannot deliver.*values.yaml/);
     await why().toContain('kustomization/stuck');
     await repo.configure({}, { ref: undefined });
-    await why('deploy/web -n stuck').toMatch(/But Flux cannot deliver.*has no spec.ref.*It has: main/);
+    await why('deploy/web -n stuck').toMatch(/Warning: Flux cannot deliver.*has no spec.ref.*It has: main/);
     await repo.configure({ suspend: true });
-    await why('deploy/web -n stuck').toMatch(/But Flux cannot deliver.*suspended/);
+    await why('deploy/web -n stuck').toMatch(/Warning: Flux cannot deliver.*suspended/);
     expect(await lab.run('back 1s')).toContain('Git is outside the cluster and stays');
   });
 

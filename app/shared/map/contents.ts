@@ -10,6 +10,7 @@ import { waitCaptions } from '../diagram/waits.ts';
 import { byPlaceOnNode, poweredOffNodes, type DrawnPod } from '../diagram/workloads.ts';
 import { isInScope, isSystemNamespace } from '../namespaces.ts';
 import { itemIdOf } from './identity.ts';
+import { flagOf, type DrawnFlag } from './flags.ts';
 import type { MapState } from './input.ts';
 import { instancesOf, type Instance } from './replicated/instances.ts';
 import { earlierPods, truePods, type TruePod } from './true-pods.ts';
@@ -35,6 +36,8 @@ export interface Contents {
   readonly waits: ReadonlyMap<string, readonly string[]>;
   /** Faults that a status does not show, in words, by object key. */
   readonly marks: ReadonlyMap<string, readonly string[]>;
+  /** By object key. */
+  readonly flags: ReadonlyMap<string, DrawnFlag>;
 }
 
 export function contentsOf(state: MapState): Contents {
@@ -88,8 +91,11 @@ export function contentsOf(state: MapState): Contents {
     told,
     featured: new Set([...wanted, ...pods].map(({ uid }) => uid).filter((uid) => ofSubject.has(uid))),
     marks: new Map(
-      state.marks?.filter(({ isPast }) => !isPast).map(({ object, wordings }) => [objectKey(object), wordings]),
+      state.marks
+        ?.filter(({ isPast, tone }) => !isPast && !tone)
+        .map(({ object, wordings }) => [objectKey(object), wordings]),
     ),
+    flags: new Map(state.marks?.filter(({ tone }) => tone).map((mark) => [objectKey(mark.object), flagOf(mark)])),
     waits: waitCaptions(
       state.timers,
       pods.filter(({ uid }) => !knownToRun.has(uid)),

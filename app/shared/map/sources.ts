@@ -79,7 +79,7 @@ const SOURCES = {
   marks: {
     request: ({ isDrawn, isRunning, isLive }) =>
       isDrawn && isRunning && isLive ? { channel: 'why:marks', payload: undefined } : undefined,
-    refreshMs: (query, last) => (last?.length ? 1_000 : unlessCalm(query, 3_000)),
+    refreshMs: (query, last) => (last?.some(({ tone }) => !tone) ? 1_000 : unlessCalm(query, 3_000)),
   },
 } satisfies { [Field in keyof MapState]?: Source<NonNullable<MapState[Field]>> };
 

@@ -3,6 +3,7 @@ import type { GraphView } from '../../contracts/explain/graph.ts';
 import { blockedTraffic, problemsWithCauses, type Diagnosed } from '../../explain/graph/diagnosed.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
 import { CommandSelector, matchesOfObject } from '../../explain/graph/selector-use.ts';
+import { listFlags } from '../../explain/why/flags.ts';
 import type { MapFeatureFactory } from './feature.ts';
 
 /** Diagnosing every object costs more than building the graph, and its result can change without any object. */
@@ -17,10 +18,11 @@ export const graphFeature: MapFeatureFactory = ({ cluster, explanations, gate, c
 
   async function diagnose(): Promise<NonNullable<typeof latest>> {
     if (latest && clock.now() - latest.at < DIAGNOSIS_KEPT_MS) return latest;
-    const context = await explanations.why.investigation();
+    const context = await explanations.why.withRecentLogs();
     // As the title bar, which counts nothing where finding the unhealthy object is the task.
-    const problems = gate.verdict('diagnosis') === 'allow' ? problemsWithCauses(context) : [];
-    const diagnosed = { problems, blocked: blockedTraffic(context) };
+    const isFree = gate.verdict('diagnosis') === 'allow';
+    const problems = isFree ? problemsWithCauses(context) : [];
+    const diagnosed = { problems, flags: isFree ? listFlags(context) : [], blocked: blockedTraffic(context) };
     const hasChanged = JSON.stringify(diagnosed) !== JSON.stringify(latest?.diagnosed);
     return (latest = { at: clock.now(), diagnosed, count: (latest?.count ?? 0) + Number(hasChanged) });
   }

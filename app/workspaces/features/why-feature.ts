@@ -4,7 +4,7 @@ import type { MapFeatureFactory } from './feature.ts';
 import type { KubeObject, Pod } from '../../contracts/k8s/index.ts';
 import { followRequest } from '../../explain/request/follow.ts';
 import { INTERNET, podSource, sourceNodes } from '../../explain/request/source.ts';
-import { faultMarks } from '../../explain/why/marks.ts';
+import { faultMarks, flagMarks } from '../../explain/why/marks.ts';
 
 const MAX_SOURCES = 30;
 const MODES: Readonly<Record<Verdict, WhyMode>> = { allow: 'on', 'counts-as-help': 'hint', refuse: 'off' };
@@ -21,7 +21,11 @@ export const whyFeature: MapFeatureFactory = ({ explanations, gate }) => {
         return { mode, diagnosis: mayAnswer ? await why.diagnose(object) : undefined };
       },
       'why:problems': () => (isFree() ? why.problems() : []),
-      'why:marks': async () => (isFree() ? faultMarks(await why.investigation()) : []),
+      async 'why:marks'() {
+        if (!isFree()) return [];
+        const context = await why.withRecentLogs();
+        return [...faultMarks(context), ...flagMarks(context)];
+      },
       async 'request:sources'({ object }) {
         const context = await why.investigation();
         const isNear = ({ metadata }: KubeObject): boolean => metadata.namespace === object.namespace;

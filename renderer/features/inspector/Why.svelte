@@ -2,29 +2,34 @@
   import CircleAlert from '@lucide/svelte/icons/circle-alert';
   import CircleCheck from '@lucide/svelte/icons/circle-check';
   import Clock from '@lucide/svelte/icons/clock';
+  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
+  import { isWarning, toneOf } from '../../../app/shared/diagnosis-tone.ts';
   import { bridge } from '../../bridge/bridge.ts';
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import CauseChain from './CauseChain.svelte';
   import CommandLine from './CommandLine.svelte';
   import { placeCommands } from './place-commands.ts';
+  import Sentence from './Sentence.svelte';
   import { objectKey } from '../../../app/shared/diagram/object-key.ts';
   import { live } from '../../state/live.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
 
-  const VERDICTS = {
-    healthy: { icon: CircleCheck, label: '' },
-    broken: { icon: CircleAlert, label: 'Root cause' },
-    waiting: { icon: Clock, label: 'In progress' },
-    unknown: { icon: CircleAlert, label: 'Not certain' },
+  const TONES = {
+    good: { icon: CircleCheck, spoken: 'Healthy' },
+    warning: { icon: TriangleAlert, spoken: 'Warning' },
+    waiting: { icon: Clock, spoken: 'In progress' },
+    bad: { icon: CircleAlert, spoken: 'Unhealthy' },
   };
+  const LAST_LABELS = { healthy: '', broken: 'Root cause', waiting: 'In progress', unknown: 'Not certain' };
 
   let { object }: { object: ObjectRef } = $props();
   const { stage } = $derived.by(useSession());
   // Refreshing never accepts a hint: the next incident of a drill can start while this is open.
   const answer = live(() => bridge.request('why:ask', { object, acceptHint: false }));
   const diagnosis = $derived(answer.value?.diagnosis);
+  const warnings = $derived(diagnosis?.notes.filter(isWarning) ?? []);
   const isOpen = $derived(stage.inspector.explained === objectKey(object));
 
   async function takeHint(): Promise<void> {
@@ -36,33 +41,61 @@
   }
 </script>
 
+{#snippet toFind(commands: readonly string[])}
+  {#if commands.length > 0}<h3>Find this yourself</h3>{/if}
+  {#each placeCommands(commands) as { command, machine } (command)}<CommandLine {command} {machine} />{/each}
+{/snippet}
+
 <section aria-label="Why">
   {#if diagnosis}
-    {@const { verdict, causes, commands, changedBy } = diagnosis}
-    {@const { icon: Icon, label } = VERDICTS[verdict]}
-    <div class="verdict {verdict}">
-      <Icon size={15} />
-      <p>{causes[0]?.summary ?? diagnosis.summary}</p>
-      {#if !diagnosis.healthy}<Button pressed={isOpen} onclick={toggle}>Why?</Button>{/if}
+    {@const { verdict, headline, notes, causes, commands, changedBy } = diagnosis}
+    {@const tone = toneOf(diagnosis)}
+    {@const { icon: Icon, spoken } = TONES[tone]}
+    <div class="box {tone}">
+      <div class="verdict">
+        <Icon size={15} role="img" aria-label={spoken} aria-hidden="false" />
+        <p>{headline}</p>
+        {#if tone !== 'good'}<Button pressed={isOpen} onclick={toggle}>Why?</Button>{/if}
+      </div>
+      {#if tone === 'warning'}
+        <ul aria-label="Warnings">
+          {#each warnings as { summary, object: about }, index (index)}<li>
+              <Sentence {summary} object={about} />
+            </li>{/each}
+        </ul>
+      {/if}
     </div>
+    {#if isOpen && tone === 'warning'}
+      {@const evidence = new Set(warnings.flatMap((one) => one.evidence ?? []))}
+      {#if evidence.size > 0}<h3>What the cluster reports</h3>{/if}
+      {#each evidence as line (line)}<p class="text note">{line}</p>{/each}
+      {@render toFind([...new Set(warnings.flatMap((one) => one.commands ?? []))])}
+    {/if}
+    {#if notes.length > warnings.length}
+      <p class="note quiet">
+        {notes
+          .slice(warnings.length)
+          .map(({ summary }) => summary)
+          .join(' ')}
+      </p>
+    {/if}
     {#if isOpen && !diagnosis.healthy}
-      <CauseChain causes={causes.slice(1)} lastLabel={label} />
+      <CauseChain causes={causes.slice(1)} lastLabel={LAST_LABELS[verdict]} />
       {#if causes[0]?.evidence}
         <h3>What the cluster reports</h3>
         {#each causes[0].evidence as line (line)}<p class="text note">{line}</p>{/each}
       {/if}
       {#if changedBy}<h3>Last related change</h3>
         <p class="text">{changedBy}</p>{/if}
-      {#if commands.length > 0}<h3>Find this yourself</h3>{/if}
-      {#each placeCommands(commands) as { command, machine } (command)}<CommandLine {command} {machine} />{/each}
+      {@render toFind(commands)}
     {/if}
   {:else if answer.value?.mode === 'hint'}
-    <div class="verdict">
+    <div class="box verdict">
       <p>In an incident or a practice task, asking why counts as a hint.</p>
       <Button onclick={() => void takeHint()}>Use a hint</Button>
     </div>
   {:else}
-    <div class="verdict note">
+    <div class="box verdict note">
       <p>{answer.error ?? (answer.value ? 'Explanations are turned off during an exam.' : 'Checking…')}</p>
     </div>
   {/if}
@@ -72,14 +105,24 @@
   section {
     margin-bottom: 12px;
   }
+  .box {
+    border-radius: var(--radius-m);
+    background: var(--panel);
+  }
   .verdict {
     display: flex;
     align-items: center;
     gap: 8px;
     min-height: 40px;
     padding: 6px 6px 6px 10px;
-    border-radius: var(--radius-m);
-    background: var(--panel);
+  }
+  li {
+    padding: 0 10px 10px 33px;
+    overflow-wrap: anywhere;
+  }
+  .quiet {
+    margin-top: 6px;
+    padding: 0 10px;
   }
   .verdict p {
     flex: 1;
@@ -88,15 +131,15 @@
     flex: none;
     color: var(--tone, var(--muted));
   }
-  .healthy {
+  .good {
     --tone: var(--good);
     background: var(--good-tint);
   }
-  .broken {
+  .bad {
     --tone: var(--bad);
     background: var(--bad-tint);
   }
-  .unknown {
+  .warning {
     --tone: var(--warn);
     background: var(--warn-tint);
   }

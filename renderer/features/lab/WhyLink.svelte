@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
+  import { isAlarming, toneOf } from '../../../app/shared/diagnosis-tone.ts';
   import { live } from '../../state/live.svelte.ts';
   import { useSession } from '../../workspace/session.svelte.ts';
   import { useLab } from './lab.svelte.ts';
 
   const POLL_MS = 2_000;
 
-  /** Offers Why on the first of these objects that is unhealthy. */
+  /** Offers Why on the first of these objects that has a fault or a warning. */
   let { objects }: { objects: readonly ObjectRef[] } = $props();
   const { bridge } = useLab().host;
   const { stage } = $derived.by(useSession());
@@ -17,8 +18,7 @@
     for (const object of candidates) {
       // There is no diagnosis where asking would count as a hint, and none of an object that has just gone.
       const answer = await bridge.request('why:ask', { object, acceptHint: false }).catch(() => undefined);
-      const verdict = answer?.diagnosis?.verdict;
-      if (verdict === 'broken' || verdict === 'unknown') return object;
+      if (answer?.diagnosis && isAlarming(toneOf(answer.diagnosis))) return object;
     }
     return undefined;
   }

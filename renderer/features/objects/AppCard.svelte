@@ -46,7 +46,7 @@
 </script>
 
 <button
-  class="view-item object-card {failure ? troubleOf(app) : health}"
+  class="view-item object-card {failure || app.members.some(({ warning }) => warning) ? troubleOf(app) : health}"
   class:featured={app.isOpen}
   class:highlighted={!app.isOpen && app.members.some((member) => isInFocus(stage.focus, member.ref))}
   class:match={!app.isOpen && lit}

@@ -31,6 +31,7 @@
       node.image,
       ...(node.rules ?? []),
       ...block.chips.map(({ text }) => text),
+      node.warning,
     ]
       .filter(Boolean)
       .join(', '),
@@ -54,7 +55,7 @@
   <span class="card-row">
     <Icon size={12} color={color === undefined ? 'var(--part-etcd)' : 'var(--owner)'} />
     <span class="view-caption grows">{block.heading}</span>
-    <HealthIcon health={node.health} />
+    <HealthIcon health={node.health} hasWarning={node.warning !== undefined} />
   </span>
   <span class="view-title">{name}</span>
   {#each block.lines as { text, tone }, index (index)}<span class="view-caption" data-tone={tone}>

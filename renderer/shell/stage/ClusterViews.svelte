@@ -16,6 +16,7 @@
   import ReplayHeader from '../../features/replay/ReplayHeader.svelte';
   import { saveJourney } from '../../features/replay/save-journey.ts';
 
+  import { live } from '../../state/live.svelte.ts';
   import AppChips from './AppChips.svelte';
   import BandNote from './BandNote.svelte';
   import { followMap } from './map-state.svelte.ts';
@@ -88,6 +89,9 @@
   });
   const colors = $derived(ownerColors.value);
   const apps = $derived(summarizeApps(cluster, stage.namespace));
+  // The chips stand above Objects, where the map asks for no marks.
+  const flagsChips = $derived(isObjects && picture.mode === 'live' && !stage.step.asksForCause);
+  const chipMarks = live(() => (flagsChips ? app.bridge.request('why:marks') : undefined), 2_000);
   const isRunning = $derived(cluster.state === 'running' || cluster.state === 'degraded');
   const unavailable = $derived(unavailableComponent(app.cluster.parts));
   const isBare = $derived(app.cluster.parts.some(({ id, absence }) => id === unavailable && absence));
@@ -144,7 +148,7 @@
       </p>
     {/if}
     <!-- The map's cards say the same. -->
-    <AppChips apps={isObjects ? apps : []} {colors} {emptyText} />
+    <AppChips apps={isObjects ? apps : []} marks={chipMarks.value} {colors} {emptyText} />
   {:else}
     <ReplayHeader {journeys} isReplay={picture.mode === 'replay'} />
   {/if}

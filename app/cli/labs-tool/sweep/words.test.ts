@@ -10,6 +10,8 @@ const waiting = (name: string, cause: string) => ({
   object: { kind: 'Pod', name },
   diagnosis: {
     healthy: false,
+    headline: '',
+    notes: [],
     verdict: 'waiting',
     summary: '',
     causes: [{ summary: `Pod ${name} is not ready.` }, { summary: cause }],

@@ -3,12 +3,12 @@ import { kubectl } from '../../../shared/kubectl.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { balancerAddress, ingressBackends } from '../../objects/routes.ts';
 import { isOutsideBalancer } from '../../request/outside-balancer.ts';
-import { certificateProblem } from '../causes/ingress-certificate.ts';
+import { certificateProblems } from '../causes/ingress-certificate.ts';
 import { operatorDown, operatorsOf } from '../causes/operators.ts';
 import { provisioning } from '../causes/provisioning.ts';
 import { routeBackendProblem } from '../causes/routes.ts';
 import { portForwardTo } from '../causes/way-in.ts';
-import { about, asNote, failureFirst, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { about, failureFirst, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -46,12 +46,9 @@ export const ingressAnalyzer: Analyzer<Ingress> = {
       : (underWay ?? context.inProgress(ingress, 'The Ingress controller has not published one yet.'));
     // Not every controller publishes an address.
     const unpublished = pending?.state === 'unknown' ? context.noteOnContext(pending) : pending;
-    return failureFirst(
-      backend,
-      asNote(certificateProblem(ingress, context)),
-      resultOf(unpublished, ingress, `${named(ingress)} has no address.`),
-    );
+    return failureFirst(backend, resultOf(unpublished, ingress, `${named(ingress)} has no address.`));
   },
+  notes: certificateProblems,
 };
 
 /** On a cluster without any Ingress controller, how to reach the first backend anyway. */

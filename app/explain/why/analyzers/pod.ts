@@ -1,19 +1,16 @@
-import { kubectlLogs } from '../../../shared/kubectl.ts';
 import type { Container, ContainerStatus, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionOf } from '../../objects/conditions.ts';
-import { refOf } from '../../objects/object-source.ts';
 import { claimsOf, containerStatusesOf, containersOf, isFinished, isReady } from '../../objects/pods.ts';
 import { ATTACHED_ELSEWHERE, attachedElsewhere } from '../causes/attachments.ts';
 import { componentDown } from '../causes/components.ts';
 import { changedConfiguration, missingConfiguration } from '../causes/configuration.ts';
-import { nextConnection } from '../causes/container-activity.ts';
 import { eventTime } from '../../objects/object-index.ts';
 import { changedFiles } from '../causes/changes.ts';
 import { crashCause } from '../causes/crashes.ts';
 import { withWaitingHook } from '../causes/helm.ts';
 import { imageUnavailable } from '../causes/images.ts';
+import { initRunning } from '../causes/init-containers.ts';
 import { causeInLog } from '../causes/log-causes.ts';
-import { lastingErrors } from '../causes/log-lines.ts';
 import { nodeDown } from '../causes/node-down.ts';
 import { olderTemplate } from '../causes/older-template.ts';
 import {
@@ -146,20 +143,6 @@ function previousCrash(
   const since =
     'That was its previous run. It is ready now, and counts as recovered once it has kept running for a while.';
   return { ...crash, summary: joined([crash.summary, since]) };
-}
-
-function initRunning(pod: Stored<Pod>, container: Container, context: Investigation): Finding {
-  const lines = context.log({ pod: refOf(pod), container: container.name, previous: false });
-  const finding = about(
-    pod,
-    `Init container ${container.name} has not finished, and the other containers wait for it.`,
-    {
-      evidence: lines.slice(-3),
-      commands: [kubectlLogs(refOf(pod), container.name, false)],
-      because: causeInLog(pod, container, lastingErrors(lines), context) ?? nextConnection(pod, container, context),
-    },
-  );
-  return finding.because ? finding : untilDeadline(finding, pod, container, context);
 }
 
 function notReady(

@@ -8,7 +8,7 @@ import { policyBlocksDns } from '../causes/dns.ts';
 import { causeInLog } from '../causes/log-causes.ts';
 import { levelOf } from '../causes/log-levels.ts';
 import { lastingErrors, withoutWarnings } from '../causes/log-lines.ts';
-import { allowanceSeconds, failingProbe, killedBy, mayBeStarting } from '../causes/probes.ts';
+import { allowanceSeconds, failingProbe, hasErrored, killedBy, mayBeStarting } from '../causes/probes.ts';
 import { runningSeconds } from '../causes/start-up.ts';
 import { about, asNote, failureFirst, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -22,16 +22,17 @@ export const runningPodAnalyzer: Analyzer<Pod> = {
   kinds: ['Pod'],
   analyze(pod, context) {
     if (!isActive(pod) || !isReady(pod)) return undefined;
-    return (
-      failureFirst(
-        firstFinding(pod.spec?.containers, (container) => loggedError(pod, container, context)),
-        firstFinding(pod.spec?.containers, (container) => aboutToRestart(pod, container, context)),
-      ) ??
-      asNote(
-        resultOf(missingConfiguration(pod, context), pod, `${named(pod)} is running, but could not be started again.`),
-      ) ??
-      asNote(resultOf(policyBlocksDns(pod, context), pod, `${named(pod)} is running, but cannot resolve DNS names.`))
+    return failureFirst(
+      firstFinding(pod.spec?.containers, (container) => loggedError(pod, container, context)),
+      firstFinding(pod.spec?.containers, (container) => aboutToRestart(pod, container, context)),
     );
+  },
+  notes(pod, context) {
+    if (!isActive(pod) || !isReady(pod)) return [];
+    return [
+      resultOf(missingConfiguration(pod, context), pod, `${named(pod)} is running, but could not be started again.`),
+      resultOf(policyBlocksDns(pod, context), pod, `${named(pod)} is running, but cannot resolve DNS names.`),
+    ];
   },
 };
 
@@ -50,6 +51,8 @@ function aboutToRestart(pod: Stored<Pod>, container: Container, context: Investi
   // Times of events are rounded to seconds.
   const since = Math.max(Date.parse(startedAt), context.now - (periodSeconds + timeoutSeconds + 2) * 1_000);
   const failure = failingProbe(pod, container, 'liveness', context, new Date(since).toISOString());
+  // The kubelet does not count a probe that it could not run, so that is only a recurring warning.
+  if (failure && hasErrored(failure)) return undefined;
   const left = allowanceSeconds(probe) - runningSeconds(pod, container, context);
   if (failure && left > 0 && mayBeStarting(failure, pod, container, context))
     return {

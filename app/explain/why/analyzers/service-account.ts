@@ -12,7 +12,7 @@ export const serviceAccountAnalyzer: Analyzer = {
     const hasPermissions = bindings.some((binding) => rulesGrantedBy(binding, context).length > 0);
     const because = hasPermissions
       ? undefined
-      : (firstFinding(bindings, context.suspect) ?? misdirectedBinding(ref, context));
+      : (firstFinding(bindings, context.suspect) ?? misdirectedBinding(ref, ref.namespace, context));
     const commands = [`kubectl auth can-i --list${namespaceFlag(ref.namespace)} --as=${userNameOf(ref)}`];
     const pods = context.activePods(ref.namespace).filter(({ spec }) => spec?.serviceAccountName === ref.name);
     const refusal = firstFinding(pods, (pod) =>

@@ -22,9 +22,9 @@ export const serviceAnalyzer: Analyzer<Service> = {
     if (address) return asNote(address, wasRequested(service, lastWriteOf(service), context));
     if (externalName?.includes('.svc')) {
       const target = context.follow(serviceRefOf(externalName));
-      return asNote(
-        resultOf(target, service, `${named(service)} is an alias for ${externalName}, which does not work.`),
-      );
+      const hasFailed = !target?.isNote && wasRequested(service, lastWriteOf(service), context);
+      const summary = `${named(service)} is an alias for ${externalName}, which does not work.`;
+      return asNote(resultOf(target, service, summary), hasFailed);
     }
     const denial = context.noteOnContext(policyBlocksEveryone(service, context));
     const link = firstFinding(

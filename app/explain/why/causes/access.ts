@@ -93,10 +93,18 @@ function nearMiss(rules: readonly PolicyRule[], request: AccessRequest): string 
   return misspelled ? ` It says ${misspelled}, but a rule needs the lowercase plural, ${resource}.` : '';
 }
 
-/** A binding that was probably meant for this ServiceAccount and names a subject that does not exist. */
-export function misdirectedBinding(account: ObjectRef, context: Investigation): Finding | undefined {
+/** A RoleBinding has an effect only in its own namespace. @param namespace undefined: cluster-wide */
+const appliesIn = ({ metadata }: KubeObject, namespace: string | undefined): boolean =>
+  !metadata.namespace || metadata.namespace === namespace;
+
+/** A binding that was probably meant to give this ServiceAccount rights in a namespace, and names another subject. */
+export function misdirectedBinding(
+  account: ObjectRef,
+  where: string | undefined,
+  context: Investigation,
+): Finding | undefined {
   return firstFinding(allBindings(context), (binding) => {
-    if (binding.metadata.name.startsWith('system:')) return undefined;
+    if (binding.metadata.name.startsWith('system:') || !appliesIn(binding, where)) return undefined;
     const isNear = ({ name, namespace }: ObjectRef): boolean =>
       name === account.name || (namespace === account.namespace && isSimilar(name, account.name));
     const wrong = accountsOf(binding).find((subject) => context.missing(subject) && isNear(subject));
@@ -124,7 +132,7 @@ export function accessDenied(request: AccessRequest, context: Investigation): Fi
   const byGroup = allBindings(context).filter(({ subjects }) =>
     subjects?.some(({ kind, name }) => kind === 'Group' && groups.includes(name)),
   );
-  const applies = ({ metadata }: KubeObject): boolean => !metadata.namespace || metadata.namespace === namespace;
+  const applies = (binding: KubeObject): boolean => appliesIn(binding, namespace);
   const granting = [...own, ...byGroup].filter((binding) => grants(binding, request, context));
   if (granting.some(applies) || !knowsAllGrants(context)) return undefined;
   const action = `${verb} ${resource}${group ? `.${group}` : ''}`;
@@ -138,6 +146,7 @@ export function accessDenied(request: AccessRequest, context: Investigation): Fi
       : context.missing(roleRefOf(binding));
   };
   const nearlyGranting = own.filter((binding) => nearMiss(rulesGrantedBy(binding, context), request));
+  const isLocal = ({ metadata }: KubeObject): boolean => namespace !== undefined && metadata.namespace === namespace;
   const unbound = {
     summary: `No RoleBinding or ClusterRoleBinding gives ${account.kind} ${account.name} permission to ${action}.`,
     object: account,
@@ -147,11 +156,14 @@ export function accessDenied(request: AccessRequest, context: Investigation): Fi
     summary: `RBAC forbids ${account.kind} ${account.name} to ${action} ${namespace ? `in namespace ${namespace}` : 'cluster-wide'}.`,
     object: account,
     commands: [`kubectl auth can-i --list${namespaceFlag(namespace)} --as=${userNameOf(account)}`],
-    because: elsewhere
-      ? about(elsewhere, `${named(elsewhere)} allows ${action} only in namespace ${elsewhere.metadata.namespace}.`)
-      : ((isUser ? undefined : misdirectedBinding(account, context)) ??
-        firstFinding([...nearlyGranting, ...own].filter(applies), lacksRule) ??
-        unbound),
+    because:
+      firstFinding(nearlyGranting.filter(applies), lacksRule) ??
+      (isUser ? undefined : misdirectedBinding(account, namespace, context)) ??
+      firstFinding(own.filter(isLocal), lacksRule) ??
+      (elsewhere &&
+        about(elsewhere, `${named(elsewhere)} allows ${action} only in namespace ${elsewhere.metadata.namespace}.`)) ??
+      firstFinding(own.filter(applies), lacksRule) ??
+      unbound,
   };
 }
 

@@ -21,10 +21,10 @@ export function reusedTagNote(pods: readonly Stored<Pod>[], context: Investigati
   const runs = pods.flatMap(runsOf);
   const old = runs.find((run) => hasTagMoved(run, context));
   const mixed = mixedBuilds(runs);
-  if (!old) return mixed && `But ${mixed} ${CURE}`;
+  if (!old) return mixed && `${mixed} ${CURE}`;
   const isCached = namesRegistry(old.image) && old.container.imagePullPolicy === 'IfNotPresent';
   return [
-    `But ${named(old.pod)} runs an older build of ${old.image}: the tag now stands for another image.`,
+    `${named(old.pod)} runs an older build of ${old.image}: the tag now stands for another image.`,
     isCached && 'With imagePullPolicy: IfNotPresent, a node uses its own copy, even for a new Pod.',
     mixed,
     CURE,

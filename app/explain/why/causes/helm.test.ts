@@ -47,7 +47,7 @@ test.each([
 test('what is healthy after a rollback mentions the revision that failed', async () => {
   const rollback = release({ info: { status: 'deployed', description: 'Rollback to 1' } }, 3);
   const { summary } = await whyAbout([podOf('api', { metadata }), release({}, 2), rollback]);
-  expect(summary).toContain('revision 2 of its Helm release failed and was rolled back');
+  expect(summary).toContain('Revision 2 of its Helm release failed and was rolled back');
 });
 
 test.each([

@@ -91,5 +91,5 @@ export function failedReleaseNote(object: KubeObject, context: Investigation): s
   const attempt = isRollback ? previous : newest;
   if (attempt?.info.status !== 'failed') return undefined;
   const outcome = isRollback ? 'failed and was rolled back' : 'failed';
-  return `But revision ${attempt.version} of its Helm release ${outcome}, and "helm history" says why.`;
+  return `Revision ${attempt.version} of its Helm release ${outcome}, and "helm history" says why.`;
 }

@@ -1,14 +1,14 @@
 import { X509Certificate } from 'node:crypto';
 import { servableCertificate } from '../../../base/k8s/tls-secret.ts';
 import type { Ingress, Secret, Stored } from '../../../contracts/k8s/index.ts';
-import { about, firstFinding, resultOf, type Finding } from '../finding.ts';
+import { about, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
-/** A Secret under `tls` that is missing, holds no certificate, or holds one for another host. */
-export function certificateProblem(ingress: Stored<Ingress>, context: Investigation): Finding | undefined {
+/** Each Secret under `tls` that is missing, holds no certificate, or holds one for another host. */
+export function certificateProblems(ingress: Stored<Ingress>, context: Investigation): (Finding | undefined)[] {
   const hasNone = `${named(ingress)} has no TLS certificate.`;
-  return firstFinding(ingress.spec?.tls, ({ secretName: name, hosts = [] }) => {
+  return (ingress.spec?.tls ?? []).map(({ secretName: name, hosts = [] }) => {
     if (!name) return undefined;
     const ref = { kind: 'Secret', namespace: ingress.metadata.namespace, name };
     const secret = context.objects.get<Secret>(ref);

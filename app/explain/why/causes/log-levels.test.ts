@@ -22,6 +22,11 @@ test.each([
   ['nginx: [emerg] unknown directive', 'fatal'],
   ['2027-01-04 10:00:00.000 UTC [1] FATAL:  bad', 'fatal'],
   ['panic: bad', 'fatal'],
+  ['2027-01-04T10:00:00.000Z\tinfo\tmain.go:1\tconnection refused', 'info'],
+  ['1.7990568e+09 warn slow', 'warning'],
+  ['{"t":{"$date":"2027-01-04T10:00:00.000+00:00"},"s":"I",  "c":"NETWORK","msg":"Error receiving request"}', 'info'],
+  ['{"t":{"$date":"2027-01-04T10:00:00.000+00:00"},"s":"F",  "c":"CONTROL","msg":"bad"}', 'fatal'],
+  ['2027-01-04 10:00:00.000 UTC [27] LOG:  invalid record length at 0/1: wanted 24, got 0', 'info'],
 ])('%s has the level %s', (line, level) => expect(levelOf(line)).toBe(level));
 
 test.each([
@@ -29,6 +34,8 @@ test.each([
   '2027/01/04 10:00:00 send trace: connection refused',
   'cannot parse section [debug] of the file',
   'missing DEBUG variable',
+  '2027-01-04 10:00:00.000 UTC [1] LOG:  could not bind IPv4 address "0.0.0.0": Address already in use',
+  'cannot open the LOG:  no such file',
   'cannot set the log level: debug is not allowed',
   'cannot apply the setting level=info',
   '{"msg":"the [info] table is missing"}',

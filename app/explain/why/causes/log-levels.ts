@@ -12,8 +12,21 @@ const NAMES: Readonly<Record<LogLevel, string>> = {
 const LEVELS = new Map(
   Object.entries(NAMES).flatMap(([level, names]) => names.split('|').map((name) => [name, level as LogLevel])),
 );
-const KLOG_LEVELS: Readonly<Record<string, LogLevel>> = { I: 'info', W: 'warning', E: 'error', F: 'fatal' };
+const LETTER_LEVELS: Readonly<Record<string, LogLevel>> = {
+  D: 'info',
+  I: 'info',
+  W: 'warning',
+  E: 'error',
+  F: 'fatal',
+};
 
+/** klog begins a line with the letter, and MongoDB has it in the field after the time. */
+const LETTER_LABEL = /^([IWEF])\d{4} |^\{"t":\{[^}]*\},\s*"s":"([IWEFD])\d?"/;
+/** zap's console format. Its tabs are spaces by the time that Why reads the line. */
+const COLUMN_LABEL = /^(?:\d{4}-\d\d-\d\dT\S+|\d\.\d+e\+09)\s([a-z]+)\s/;
+/** PostgreSQL labels routine messages so, and also a few reasons for which it then gives up. */
+const POSTGRES_ROUTINE =
+  /\bLOG: {2}(?!could not bind|unrecognized configuration|invalid value for parameter|syntax error in file)/;
 /** Inside a string, these quotes would be escaped. */
 const JSON_LABEL = /^\s*\{(?:.*?,)??\s*"(?:level|levelname|log\.level|severity)": ?"?(\w+)/i;
 /** `[notice]`, `[core:notice]`, `level=info`, `INFO`, or `info:`. */
@@ -35,8 +48,12 @@ function isHeader(text: string, needsColon: boolean): boolean {
 }
 
 export function levelOf(line: string): LogLevel | undefined {
-  const letter = /^([IWEF])\d{4} /.exec(line)?.[1];
-  if (letter) return KLOG_LEVELS[letter];
+  const letter = LETTER_LABEL.exec(line)?.slice(1).find(Boolean);
+  if (letter) return LETTER_LEVELS[letter];
+  const column = LEVELS.get(COLUMN_LABEL.exec(line)?.[1] ?? '');
+  if (column) return column;
+  const routine = POSTGRES_ROUTINE.exec(line);
+  if (routine && isHeader(line.slice(0, routine.index), false)) return 'info';
   const field = JSON_LABEL.exec(line)?.[1];
   if (field) return LEVELS.get(field.toLowerCase());
   for (const { 1: bracketed, 2: keyed, 3: capitals, 4: word, index } of line.matchAll(LABELS)) {

@@ -1,4 +1,5 @@
 import type { ListeningSocket } from '../../../cluster/diagnostics.ts';
+import type { DiagnosisNote } from '../../../contracts/explain/diagnosis.ts';
 import { kubectl } from '../../../shared/kubectl.ts';
 import type { Container, Pod, Service, ServicePort, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionOf } from '../../objects/conditions.ts';
@@ -6,6 +7,7 @@ import { refOf } from '../../objects/object-source.ts';
 import { containersOf, isReady, portNumber } from '../../objects/pods.ts';
 import { about, firstFinding, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { info, limit, warning } from '../note.ts';
 import { listed, named } from '../words.ts';
 import { runsStandIn } from './simulator-limits.ts';
 
@@ -32,15 +34,18 @@ function socketsOf(
 }
 
 /** Being ready does not show that a Pod accepts connections. */
-export function listeningNote(pods: readonly Stored<Pod>[], context: Investigation): string | undefined {
+export function listeningNotes(pods: readonly Stored<Pod>[], context: Investigation): DiagnosisNote[] {
   const pod = pods.find((one) => isReady(one) && !one.spec?.hostNetwork);
-  if (!pod) return undefined;
+  if (!pod) return [];
   const sockets = socketsOf(pod, context);
   if (sockets?.length && sockets.every(isLoopback))
-    return `But ${named(pod)} listens on ${listed(sockets.map(endpointOf))} only, which other Pods cannot reach.`;
-  if (context.cluster.provider === 'sim') return undefined;
-  if (!sockets) return 'Orrery has not seen whether the program listens, or on which address and port.';
-  return `${named(pod)} listens on ${sockets.length > 0 ? listed(sockets.map(endpointOf)) : 'no port'}.`;
+    return warning(
+      pod,
+      `${named(pod)} listens on ${listed(sockets.map(endpointOf))} only, which other Pods cannot reach.`,
+    );
+  if (context.cluster.provider === 'sim') return [];
+  if (!sockets) return limit('Orrery has not seen whether the program listens, or on which address and port.');
+  return info(`${named(pod)} listens on ${sockets.length > 0 ? listed(sockets.map(endpointOf)) : 'no port'}.`);
 }
 
 export const portsText = (sockets: readonly ListeningSocket[]): string =>

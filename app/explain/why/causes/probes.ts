@@ -10,6 +10,7 @@ import { eventTime } from '../../objects/object-index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { listed } from '../words.ts';
 import { activityOf } from './activity-of.ts';
 import { nextConnection, throttled } from './container-activity.ts';
 import { causeInLog } from './log-causes.ts';
@@ -17,10 +18,16 @@ import { isRepeated, lastingErrors, NETWORK_ERROR } from './log-lines.ts';
 import { listeningOn, loopbackOnly, portsText, servesOtherPort } from './ports.ts';
 import { ignoredSetting, standInBehindProbe } from './simulator-limits.ts';
 
-type ProbeType = 'readiness' | 'liveness' | 'startup';
+export const PROBE_TYPES = ['readiness', 'liveness', 'startup'] as const;
+type ProbeType = (typeof PROBE_TYPES)[number];
 
 const TIMEOUT = /timeout|timed out|deadline/i;
 const CANNOT_RUN = /not found|no such file or directory"?: unknown|errored/;
+
+/** The kubelet could not run the probe, and keeps its last result. */
+const ERRORED = /^\w+ probe errored/;
+
+export const hasErrored = (failure: Finding): boolean => ERRORED.test(failure.evidence?.[0] ?? '');
 
 const refusedPort = (message: string): number => Number(/:(\d+): connect: connection refused/.exec(message)?.[1]);
 
@@ -54,6 +61,7 @@ export function failingProbe(
     `The ${type} probe of container ${container.name} (${actionOf(probe)}) fails${outcomeOf(message, probe)}.${elsewhere}`,
     {
       because:
+        unknownPortName(pod, container, port) ??
         misdirected(pod, probe, message) ??
         loopback ??
         (/statuscode/.test(message) ? ignoredSetting(pod, container, context) : undefined) ??
@@ -67,7 +75,7 @@ export function failingProbe(
       evidence: [
         message,
         elsewhere ? undefined : listening,
-        type === 'readiness'
+        type === 'readiness' || ERRORED.test(message)
           ? undefined
           : `The kubelet allows about ${allowanceSeconds(probe)} s before it restarts the container.`,
       ],
@@ -135,6 +143,18 @@ function listenedElsewhere(pod: Stored<Pod>, container: Container, message: stri
   return ` The container last listened on ${portsText(sockets)}, not on ${refused}.`;
 }
 
+/** A probe finds a port by its name only among those of its own container. */
+function unknownPortName(
+  pod: Stored<Pod>,
+  { name, ports = [] }: Container,
+  port: number | string | undefined,
+): Finding | undefined {
+  const names = ports.flatMap((one) => one.name ?? []);
+  if (typeof port !== 'string' || /^\d+$/.test(port) || names.includes(port)) return undefined;
+  const summary = `The probe asks for the port named ${port}, but container ${name} has no port with that name. Name one of its ports ${port}, or give the probe a number.`;
+  return about(pod, summary, { evidence: [`Its named ports: ${listed(names)}`] });
+}
+
 /** A probe that asks the wrong host, or speaks the wrong protocol. */
 function misdirected(pod: Stored<Pod>, { httpGet, tcpSocket }: Probe, message: string): Finding | undefined {
   const { host = '' } = httpGet ?? tcpSocket ?? {};
@@ -157,6 +177,7 @@ export function actionOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
 }
 
 function outcomeOf(message: string, { exec, httpGet, tcpSocket }: Probe): string {
+  if (ERRORED.test(message)) return ': the kubelet cannot run it';
   const code = /statuscode: (\d+)/.exec(message)?.[1];
   if (code) return ` with HTTP ${code}`;
   const address = exec || (httpGet ?? tcpSocket)?.host ? '' : " of the Pod's IP address";

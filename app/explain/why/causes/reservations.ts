@@ -1,22 +1,20 @@
-import type { Ingress, KubeObject, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
+import type { Ingress, Pod, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 import { configReadBy, dataChangedAt } from './config-changes.ts';
-import { podsOf } from './simulator-limits.ts';
 
 /** A ConfigMap or Secret that changed while a container that does not see changes was running. */
-export function staleConfiguration(object: Stored<KubeObject>, context: Investigation): string | undefined {
-  for (const pod of podsOf(object, context))
-    for (const container of pod.spec?.containers ?? []) {
-      const startedAt = pod.status?.containerStatuses?.find(({ name }) => name === container.name)?.state?.running
-        ?.startedAt;
-      const changed = configReadBy(pod, container, true).find(
-        (read) => startedAt && dataChangedAt(read, Date.parse(startedAt), context),
-      )?.ref;
-      if (changed)
-        return `But ${changed.kind} ${changed.name} changed after container ${container.name} started. Variables and subPath mounts keep the old values until it restarts.`;
-    }
+export function staleConfiguration(pod: Stored<Pod>, context: Investigation): string | undefined {
+  for (const container of pod.spec?.containers ?? []) {
+    const startedAt = pod.status?.containerStatuses?.find(({ name }) => name === container.name)?.state?.running
+      ?.startedAt;
+    const changed = configReadBy(pod, container, true).find(
+      (read) => startedAt && dataChangedAt(read, Date.parse(startedAt), context),
+    )?.ref;
+    if (changed)
+      return `${changed.kind} ${changed.name} changed after container ${container.name} started. Variables and subPath mounts keep the old values until it restarts.`;
+  }
   return undefined;
 }
 
@@ -35,7 +33,7 @@ export function pathNotServed({ metadata, spec }: Stored<Ingress>, context: Inve
         .log({ pod: refOf(pod), container: pod.spec?.containers[0]?.name ?? '', previous: false })
         .findLast((line) => line.includes(`"GET ${path} HTTP`) || line.includes(`"GET ${path}/ HTTP`));
     if (context.podsBehind(service).some((pod) => lastAnswer(pod)?.includes('" 404 ')))
-      return `But the Pods of ${named(service)} answer ${path} with 404. An Ingress passes the path on unchanged, so the application must serve it.`;
+      return `The Pods of ${named(service)} answer ${path} with 404. An Ingress passes the path on unchanged, so the application must serve it.`;
   }
   return undefined;
 }

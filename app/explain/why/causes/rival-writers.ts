@@ -49,7 +49,7 @@ export function undoneEditNote(object: Stored<KubeObject>, context: Investigatio
   const writes = applierOf(object) ? recentWrites(object, context) : [];
   const [last, edit] = turnsOf(writes.filter(({ path }) => path === writes.at(-1)?.path));
   if (!last?.kustomization || !edit || !isByHand(edit) || last.after !== edit.before) return undefined;
-  return `But ${formatAge(context.now - last.at)} ago, Flux undid a change to ${plainText(last.path)} that was made by hand. To keep it, make it in Git.`;
+  return `Flux undid a change to ${plainText(last.path)} that was made by hand, ${formatAge(context.now - last.at)} ago. To keep it, make it in Git.`;
 }
 
 function recentWrites(object: Stored<KubeObject>, context: Investigation): Write[] {

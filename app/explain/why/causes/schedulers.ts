@@ -104,12 +104,12 @@ function waitsForLease(replicas: readonly Stored<Pod>[], context: Investigation)
 }
 
 /** The reservation about a ready scheduler that will never lead. */
-export function leaseNote(object: Stored<KubeObject>, context: Investigation): string | undefined {
-  const [pod] = object.kind === 'Node' ? [] : podsOf(object, context).filter(schedulerIn);
+export function leaseNote(pods: readonly Stored<Pod>[], context: Investigation): string | undefined {
+  const [pod] = pods.filter(schedulerIn);
   if (!pod || profilesOf(pod, context).every((name) => name === 'default-scheduler')) return undefined;
   const workload = context.owners(pod).findLast(({ kind }) => kind !== 'Node') ?? pod;
   const waiting = waitsForLease(podsOf(workload, context).filter(isActive), context);
-  return waiting && `But ${waiting.summary}`;
+  return waiting?.summary;
 }
 
 /** A scheduler for other Pods has won the default scheduler's election. */

@@ -40,7 +40,7 @@ export function ignoredSettingsNote({ kind, metadata }: KubeObject, context: Inv
 
 export function notSimulatedText(settings: readonly string[]): string | undefined {
   const verb = new Set(settings).size > 1 ? 'are' : 'is';
-  return settings[0] && `But ${listed(settings)} ${verb} not simulated, and so without effect here.`;
+  return settings[0] && `Here, ${listed(settings)} ${verb} not simulated, and so without effect.`;
 }
 
 /** Events outlive a container that has finished; the capability outlives the events. */
@@ -87,7 +87,7 @@ export function standInNeighbour(pod: Stored<Pod>, { name }: Container, context:
 export function standInNote(object: Stored<KubeObject>, context: Investigation): string | undefined {
   const pod = podsServing(object, context).find((one) => runsStandIn(one, context));
   if (!pod) return undefined;
-  return `But ${pod === object ? 'it' : named(pod)} uses a stand-in: the simulator did not run the real program, so Orrery cannot tell whether that would work or pass its probes.`;
+  return `${pod === object ? 'It' : named(pod)} uses a stand-in: the simulator did not run the real program, so Orrery cannot tell whether that would work or pass its probes.`;
 }
 
 /** Like {@link podsOf}, and follows a route to its Services. */
@@ -95,10 +95,10 @@ export function podsServing(object: Stored<KubeObject>, context: Investigation):
   return [object, ...routedServices(object, context)].flatMap((one) => podsOf(one, context));
 }
 
-function routedServices(object: Stored<KubeObject>, { objects }: Investigation): Stored<Service>[] {
+export function routedServices(object: Stored<KubeObject>, { objects }: Investigation): Stored<Service>[] {
   const ofIngress = object.kind === 'Ingress' ? ingressBackends(object) : [];
   const ofRoute = ROUTE_KINDS.includes(object.kind) ? routeBackends(object) : [];
-  return [...ofIngress, ...ofRoute].flatMap(({ service }) => objects.get<Service>(service) ?? []);
+  return [...new Set([...ofIngress, ...ofRoute].flatMap(({ service }) => objects.get<Service>(service) ?? []))];
 }
 
 export function podsOf(object: Stored<KubeObject>, context: Investigation): Stored<Pod>[] {

@@ -15,10 +15,10 @@ const LONGEST_RUN_MS = 6 * HOUR_MS;
 const RUN_SPREAD = 3;
 
 /** Tells the count and the last reason of the first container that keeps being restarted. */
-export function slowCrashLoopNote(pods: readonly Stored<Pod>[], context: Investigation): string | undefined {
-  return pods
-    .filter(({ metadata }) => context.ageMs(metadata.creationTimestamp) >= HOUR_MS)
-    .flatMap((pod) => containerStatusesOf(pod).map((status) => restartsOf(pod, status, context)))
+export function slowCrashLoopNote(pod: Stored<Pod>, context: Investigation): string | undefined {
+  if (context.ageMs(pod.metadata.creationTimestamp) < HOUR_MS) return undefined;
+  return containerStatusesOf(pod)
+    .map((status) => restartsOf(pod, status, context))
     .find(Boolean);
 }
 
@@ -37,5 +37,5 @@ function restartsOf(pod: Stored<Pod>, status: ContainerStatus, context: Investig
     (kill && eventTime(kill) > Date.parse(end.startedAt ?? '')) ||
     (container && failingProbe(pod, container, 'liveness', context, end.startedAt));
   const probe = hasFailedProbe ? ' The kubelet reports that it failed its liveness probe.' : '';
-  return `Note: Container ${name} of ${named(pod)} has been restarted ${restartCount} times. Its last run ended ${humanDuration(endedMs)} ago, after ${humanDuration(lastRunMs)} (${end.reason}, exit code ${end.exitCode}).${probe}`;
+  return `Container ${name} of ${named(pod)} has been restarted ${restartCount} times. Its last run ended ${humanDuration(endedMs)} ago, after ${humanDuration(lastRunMs)} (${end.reason}, exit code ${end.exitCode}).${probe}`;
 }

@@ -32,8 +32,11 @@ export function untilDeadline(
     : undefined;
   const progress = deployment?.status?.conditions?.find(({ type }) => type === 'Progressing');
   const deadline = deployment?.spec?.progressDeadlineSeconds ?? 600;
-  if (progress?.reason === 'ProgressDeadlineExceeded')
+  if (progress?.reason === 'ProgressDeadlineExceeded') {
+    // No deadline is long enough for an init container that never exits.
+    if (pod.spec?.initContainers?.includes(container) && !container.restartPolicy) return finding;
     return said(`If it only needs more than ${deadline} s to start, raise progressDeadlineSeconds.`, finding.state);
+  }
   if (progress?.reason === 'ReplicaSetUpdated') {
     const left = Math.max(0, Math.round(deadline - context.ageMs(progress.lastUpdateTime) / 1_000));
     return said(`It may still be starting: the rollout waits ${left} s more (progressDeadlineSeconds).`, 'waiting');

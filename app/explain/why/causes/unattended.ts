@@ -18,7 +18,7 @@ const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
 
 export function stoppedControllerNote({ kind }: Stored<KubeObject>, context: Investigation): string | undefined {
   const down = CONTROLLERS[kind]?.map((name) => controllerDown(name, context)).find(Boolean);
-  return down && down.component !== 'program' ? `But nothing keeps it that way. ${down.summary}` : undefined;
+  return down && down.component !== 'program' ? `Nothing keeps it up to date. ${down.summary}` : undefined;
 }
 
 /** Deleting a Pod by force frees its name, but only its kubelet can stop its containers. */
@@ -34,7 +34,7 @@ export function secondCopyNote(pods: readonly Stored<Pod>[], context: Investigat
       running?.some(({ pod, podUid }) => pod === `${namespace}/${name}` && podUid !== uid),
     );
     if (twin)
-      return `But a second copy of ${named(twin)} still runs on ${node}: it was deleted from the API, and that node has not stopped it.`;
+      return `A second copy of ${named(twin)} still runs on ${node}: it was deleted from the API, and that node has not stopped it.`;
   }
   return undefined;
 }

@@ -1,15 +1,25 @@
+import type { DiagnosisNote } from '../../../contracts/explain/diagnosis.ts';
 import type { KubeObject, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { conditionsOf } from '../../objects/conditions.ts';
+import { lastWriteOf } from '../../objects/last-write.ts';
 import type { Investigation } from '../investigation.ts';
+import { info, warning } from '../note.ts';
 import { named } from '../words.ts';
 import { definitionOf, operatorsOf } from './operators.ts';
 import { podsOf, runsStandIn } from './simulator-limits.ts';
 import { mirrorNote } from './static-pods.ts';
 
+/** A controller that works has looked at a change by then. */
+const RECONCILE_MS = 10_000;
+
 /** A status that reports no problem means little if no controller has looked at the current spec. */
-export function unreconciledNote(object: Stored<KubeObject>, context: Investigation): string | undefined {
+export function unreconciledNotes(object: Stored<KubeObject>, context: Investigation): DiagnosisNote[] {
   const lag = lagOf(object, context);
-  return lag && `But ${mirrorNote(object as Pod, context) ?? `${lag}.${standInController(object, context)}`}`;
+  if (!lag) return [];
+  const mirror = mirrorNote(object as Pod, context);
+  if (mirror) return warning(object, mirror);
+  const summary = `${lag}.${standInController(object, context)}`;
+  return context.now - lastWriteOf(object) < RECONCILE_MS ? info(summary) : warning(object, summary);
 }
 
 function lagOf(object: Stored<KubeObject>, context: Investigation): string | undefined {
@@ -17,7 +27,7 @@ function lagOf(object: Stored<KubeObject>, context: Investigation): string | und
   const version = definitionOf(object, context)?.spec.versions.find(({ name }) =>
     object.apiVersion.endsWith(`/${name}`),
   );
-  if (!status && version?.subresources?.status) return 'no controller has written its status';
+  if (!status && version?.subresources?.status) return 'No controller has written its status';
   const reported = [status, ...conditionsOf(object)]
     .map((part) => (part as { observedGeneration?: unknown } | undefined)?.observedGeneration)
     .filter((value) => typeof value === 'number');
@@ -25,7 +35,7 @@ function lagOf(object: Stored<KubeObject>, context: Investigation): string | und
   const { generation = observed } = object.metadata;
   if (reported.length === 0 || observed >= generation) return undefined;
   const what = observed > 0 ? 'its latest change' : 'it';
-  return `no controller has reconciled ${what} yet: its generation is ${generation}, and its observedGeneration is ${observed}`;
+  return `No controller has reconciled ${what} yet: its generation is ${generation}, and its observedGeneration is ${observed}`;
 }
 
 function standInController(object: Stored<KubeObject>, context: Investigation): string {

@@ -1,7 +1,9 @@
 // What Flux adds to the diagnosis of an object that it applied.
+import type { DiagnosisNote } from '../../../contracts/explain/diagnosis.ts';
 import type { KubeObject, Stored } from '../../../contracts/k8s/index.ts';
 import { faultOnly, rootOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { limit, warning } from '../note.ts';
 import { named, plainText } from '../words.ts';
 import { deliveryProblem } from './delivery.ts';
 import { applierOf, awaitsHealth, commitOf, isOfFlux, sourceRefOf, type FluxObject } from './objects.ts';
@@ -35,25 +37,25 @@ export function gitOrigin(chain: readonly Finding[], context: Investigation): st
   return revision && `Flux applied ${named(applied)} from ${commitOf(revision)}${outlook}`;
 }
 
-/** The reservation about a healthy object that may not be what Git says. */
-export function deliveryNote(object: Stored<KubeObject>, context: Investigation): string | undefined {
+/** About a healthy object that may not be what Git says. */
+export function deliveryNotes(object: Stored<KubeObject>, context: Investigation): DiagnosisNote[] {
   const applier = originOf(object, context)?.kustomization;
   const stuck = applier && faultOnly(deliveryProblem(applier, context));
   if (stuck) {
     const reasons = [...new Set([stuck, rootOf(stuck)])].map(({ summary }) => plainText(summary));
-    return `But Flux cannot deliver commits to it, so it may be behind Git. ${reasons.join(' ')}`;
+    return warning(applier, `Flux cannot deliver commits to it, so it may be behind Git. ${reasons.join(' ')}`);
   }
   const carrier = isOfFlux(object) ? object : applier;
-  if (!carrier) return undefined;
+  if (!carrier) return [];
   const sourceRef = sourceRefOf(carrier);
   const source = sourceRef ? context.objects.get(sourceRef) : carrier;
-  return (source && unfetchedNote(source, context)) ?? buildWarning(carrier, context);
+  return [...(source ? warning(source, unfetchedNote(source, context)) : []), ...limit(buildWarning(carrier, context))];
 }
 
 function buildWarning(kustomization: FluxObject, context: Investigation): string | undefined {
   const prefix = `Revision ${kustomization.status?.lastAppliedRevision}: `;
-  const warning = context
+  const said = context
     .events(kustomization)
     .find(({ reason, message }) => reason === 'NotSimulated' && message?.startsWith(prefix))?.message;
-  return warning && `But ${plainText(warning.slice(prefix.length))}`;
+  return said?.slice(prefix.length);
 }

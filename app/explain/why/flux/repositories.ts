@@ -66,5 +66,5 @@ export function unfetchedNote(source: FluxObject, context: Investigation): strin
   const fetched = hashOf(source.status?.artifact?.revision);
   if (!head || !fetched || head === fetched) return undefined;
   const reason = pin ? `Its spec.ref has ${pin}: ${ref[pin]}` : `Flux looks for a newer one every ${interval}`;
-  return `But ${named(source)} has ${commitOf(fetched)}, and the branch ${branch} is at ${commitOf(head)}. ${reason}.`;
+  return `${named(source)} has ${commitOf(fetched)}, and the branch ${branch} is at ${commitOf(head)}. ${reason}.`;
 }

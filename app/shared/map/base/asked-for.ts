@@ -8,6 +8,7 @@ import { wantedStatus } from '../../diagram/wanted-status.ts';
 import { drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
 import { isInScope } from '../../namespaces.ts';
 import { showsDetail } from '../details.ts';
+import type { DrawnFlag } from '../flags.ts';
 import { isNamedBy } from '../identity.ts';
 import type { Tone } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
@@ -28,9 +29,25 @@ export function askedFor(sheet: Sheet): Card[] {
     const drawn = cards.get(record.id);
     cards.set(record.id, drawn ? { notes: record.notes ?? [], ...drawn } : record);
   }
-  const all = [...cards.values()];
+  const all = [...cards.values()].map((card) => withFlag(card, sheet.contents.flags.get(card.id)));
   const namespaces = new Set(all.flatMap(({ ref }) => ref.namespace ?? []));
   return namespaces.size > 1 ? all.map(withNamespace) : all;
+}
+
+/** A card that admits trouble keeps its words and its colour. */
+function withFlag(card: Card, flag: DrawnFlag | undefined): Card {
+  const { state, status, notes = [] } = card;
+  // A Pod's flag is on its figure.
+  if (!flag || card.ref.kind === 'Pod' || (state && ['waiting', 'failed', 'terminating'].includes(state))) return card;
+  const own = status.wordings.slice(0, 1);
+  return {
+    ...card,
+    state: flag.state,
+    status: flag.caption,
+    notes: [...own, ...notes],
+    spoken: flag.spoken,
+    emphasis: undefined,
+  };
 }
 
 function withNamespace(card: Card): Card {

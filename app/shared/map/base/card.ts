@@ -13,6 +13,8 @@ export interface Card extends Pick<Item, 'id' | 'state' | 'aliases' | 'emphasis'
   /** One for each version, with a slot for each Pod. */
   readonly rows?: readonly { readonly label: string; readonly slots: readonly Slot[]; readonly isKept?: boolean }[];
   readonly notes?: readonly string[];
+  /** What only a screen reader is told. */
+  readonly spoken?: string;
   /** Of the step's subject, or of an overlay. It gets room before the others. */
   readonly isFeatured?: boolean;
   /** It says no more than the Pod's own figure. */

@@ -59,9 +59,9 @@ export function drawCards(sheet: Sheet): void {
   });
 }
 
-function labelOf({ ref, status, notes = [] }: Card): string {
+function labelOf({ ref, status, notes = [], spoken }: Card): string {
   const title = `${['Pod', 'Node'].includes(ref.kind) ? `Stored ${ref.kind}` : ref.kind} ${ref.name}`;
-  return [title, ref.namespace && `namespace ${ref.namespace}`, status.wordings[0], ...notes]
+  return [title, ref.namespace && `namespace ${ref.namespace}`, status.wordings[0], ...notes, spoken]
     .filter(Boolean)
     .join(', ');
 }

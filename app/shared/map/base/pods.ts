@@ -37,10 +37,17 @@ export function drawPods(sheet: Sheet): void {
     const isStandIn = standIns.has(`${pod.namespace}/${pod.name}`);
     const wait = pod.isUnlisted ? undefined : contents.waits.get(objectKey(podRef(pod)));
     const mark = pod.isUnlisted ? undefined : contents.marks.get(objectKey(podRef(pod)));
-    const state = (wait ?? mark) && pod.health === 'ready' ? 'waiting' : pod.health;
+    const looksFine = pod.health === 'ready' && !(wait ?? mark) && !pod.isUnlisted && !pod.kubectlSays;
+    const flag = looksFine ? contents.flags.get(objectKey(podRef(pod))) : undefined;
+    const state = (wait ?? mark) && pod.health === 'ready' ? 'waiting' : (flag?.state ?? pod.health);
     const told = input.podNotes?.[pod.name];
     const own = told ? { ...notes.get(pod.id)!, first: [told], usual: [] } : notes.get(pod.id)!;
-    const captions = captionsOf(pod, { wait, mark }, isStandIn ? { ...own, usual: ['stand-in'] } : own, sheet);
+    const usual = captionsOf(pod, { wait, mark }, isStandIn ? { ...own, usual: ['stand-in'] } : own, sheet);
+    const isFailing = flag?.state === 'failed';
+    // What an overlay or a step says of the Pod comes before a warning.
+    const place = !isFailing && (sheet.captions.has(pod.id) || told) ? 1 : 0;
+    const captions = flag ? usual.toSpliced(place, 0, flag.caption) : usual;
+    const drawn = isFailing ? { ...pod, health: state } : pod;
     const hasNamesake = byName.get(pod.name)!.some(({ namespace }) => namespace !== pod.namespace);
     const spoken = captions.filter(({ wordings }) => wordings !== own.namespace).map(({ wordings }) => wordings[0]);
     const status = `${isStandIn ? 'Stand-in · ' : ''}${pod.status}`;
@@ -57,6 +64,7 @@ export function drawPods(sheet: Sheet): void {
           pod.kubectlSays && `kubectl says ${pod.kubectlSays}`,
           ...spoken,
           wait?.[0],
+          flag?.spoken,
         ]),
       ]
         .filter(Boolean)
@@ -71,7 +79,7 @@ export function drawPods(sheet: Sheet): void {
       isStandIn,
       emphasis: isAside && ['ready', 'done'].includes(state) && !wait && !pod.kubectlSays ? 'receded' : undefined,
       origin: card && center(card.box),
-      ...(isNamed(box) && podFace(pod, { captions, hasNamesake, isWalled: sheet.walled.has(pod.id) }, box, type)),
+      ...(isNamed(box) && podFace(drawn, { captions, hasNamesake, isWalled: sheet.walled.has(pod.id) }, box, type)),
     });
   }
 }
