@@ -178,6 +178,8 @@ function environmentFor(options: LaunchOptions): Record<string, string> {
     ORRERY_REPORTS: options.reportsFolder,
     ZDOTDIR: join(shellFiles, 'zsh'),
     PROMPT_COMMAND: BASH_HOOK,
+    // bash expands the value.
+    BASH_ENV: inherited['BASH_ENV'] ?? '$ORRERY_SHELL_FILES/script.bash',
     XDG_DATA_DIRS: `${shellFiles}/${FISH_DATA_FOLDER}:${inherited['XDG_DATA_DIRS'] || DEFAULT_DATA_FOLDERS}`,
     TERM: 'xterm-256color',
     COLORTERM: 'truecolor',

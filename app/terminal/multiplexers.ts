@@ -20,6 +20,11 @@ export interface Multiplexer {
   readonly serverPid: (socket: string, file: string) => Promise<number>;
 }
 
+export interface RunningServer {
+  readonly name: Multiplexer['name'];
+  readonly pid: number;
+}
+
 const KNOWN: readonly Omit<Multiplexer, 'file'>[] = [
   {
     name: 'tmux',
@@ -61,9 +66,12 @@ export class MultiplexerFolder implements Disposable {
     mkdirSync(this.reports);
   }
 
-  /** Of the servers that run in it. tmux leaves the socket of an ended one behind. */
-  async serverPids(): Promise<number[]> {
-    const asked = this.#servers().map(({ socket, file, serverPid }) => serverPid(socket, file));
+  /** tmux leaves the socket of an ended one behind. */
+  async runningServers(): Promise<RunningServer[]> {
+    const asked = this.#servers().map(async ({ name, socket, file, serverPid }) => ({
+      name,
+      pid: await serverPid(socket, file),
+    }));
     return (await Promise.allSettled(asked)).flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
   }
 

@@ -77,7 +77,17 @@ ${WRAP_DEFAULT_SHELL}
 %endif
 `;
 
-const SCREEN_CONFIGURATION = 'source "$ORRERY_SCREENRC"\nshell "$ORRERY_BIN/orrery-pane"\n';
+const SCREEN_CONFIGURATION = `shelltitle "$ORRERY_PANE_TITLE"
+source "$ORRERY_SCREENRC"
+shell "$ORRERY_BIN/orrery-pane"
+`;
+
+/** bash reads BASH_ENV before a script or a command, and in a login shell after the profile. */
+const AFTER_BASH_PROFILE = `if shopt -q login_shell; then
+  ${RESTORE_VARIABLES}
+  PATH=$ORRERY_BIN:$PATH
+fi
+`;
 
 /** These change the arguments or the environment, so that our configuration is read after the user's. */
 const BEFORE_MULTIPLEXER: Readonly<Record<Multiplexer['name'], (file: string) => string>> = {
@@ -99,7 +109,7 @@ done`,
   chosen=$(sed -nE 's/^[[:space:]]*(def)?shell[[:space:]]+["'\'']?-?([^[:space:]"'\''$]*).*/\2/p' "$own" | tail -n 1)
   [ -n "$chosen" ] || chosen=$SHELL
   export ORRERY_SCREENRC="$own" SCREENRC="$ORRERY_SHELL_FILES/screenrc"
-  export ORRERY_PANE_SHELL="$chosen" SHELL="$ORRERY_BIN/orrery-pane"
+  export ORRERY_PANE_SHELL="$chosen" ORRERY_PANE_TITLE="$(basename "$chosen")" SHELL="$ORRERY_BIN/orrery-pane"
 fi`,
 };
 
@@ -133,6 +143,7 @@ export function nestedShellFiles(
     'bin/orrery-pane': script(PANE_SHELL),
     'tmux.conf': TMUX_CONFIGURATION,
     screenrc: SCREEN_CONFIGURATION,
+    'script.bash': AFTER_BASH_PROFILE,
     // In bash and zsh, a function can be named like a path. Many a .bashrc replaces PROMPT_COMMAND.
     'bash-paths': bashFiles
       .filter((file) => /^[\w/.-]+$/.test(file))

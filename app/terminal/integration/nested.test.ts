@@ -74,10 +74,10 @@ describe.each(SHELLS)('from %s', (outer) => {
     }
   });
 
-  test.skipIf(lacks(...SHELLS))('a script stays on the lab, whatever .zshenv or config.fish exports', async () => {
+  test.skipIf(lacks(...SHELLS))('a script stays on the lab, whatever a start-up file exports', async () => {
     const shell = await opened(outer, { script: 'kubectl get\nexport KUBECONFIG=own\nkubectl get\n' });
-    for (const inner of ['zsh', 'fish'])
-      expect(await shell.run(`${fileOf(inner)} ~/script`), inner).toMatch(/target=\[kubeconfig\][^]*target=\[own\]/);
+    for (const inner of SHELLS)
+      expect(await shell.run(`${fileOf(inner)} -l ~/script`), inner).toMatch(/target=\[kubeconfig\][^]*target=\[own\]/);
   });
 });
 
@@ -168,6 +168,7 @@ test.skipIf(lacks('screen', ...SHELLS)).each([
   });
   await enterPanes(shell, 'screen');
   expect(await answerOf(shell, 'kubectl get')).toBe(ON_LAB);
+  expect(await answerOf(shell, 'echo $(screen -Q title)')).toBe(expectedShell);
   expect(await answerOf(shell, 'echo $MINE $0')).toMatch(new RegExp(`^kept .*${expectedShell}$`));
   expect(shell.status.unguarded).toBeUndefined();
 });

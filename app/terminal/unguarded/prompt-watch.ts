@@ -13,7 +13,7 @@ export interface PromptWatchOptions {
   readonly pid: number;
   readonly screen: Pick<Screen, 'status' | 'isCursorBehindText' | 'runningCommand'>;
   /** Undefined on Windows. */
-  readonly folder: Pick<MultiplexerFolder, 'reports' | 'serverPids'> | undefined;
+  readonly folder: Pick<MultiplexerFolder, 'reports' | 'runningServers'> | undefined;
   readonly platform: string;
   readonly clock: Clock;
   readonly onLooked: () => void;
@@ -100,13 +100,13 @@ export class PromptWatch implements Disposable {
 
   async #takeSurvey(): Promise<Survey> {
     const { pid, screen, folder, platform } = this.#options;
-    const [processes, serverPids = []] = await Promise.all([readProcesses(platform), folder?.serverPids()]);
+    const [processes, servers = []] = await Promise.all([readProcesses(platform), folder?.runningServers()]);
     if (!processes || !folder) return this.#surveyByCommandLine();
     const { isCursorBehindText } = screen;
     return survey({
       pid,
       processes,
-      serverPids,
+      servers,
       isCursorBehindText,
       reportOf: (process) => readReport(folder.reports, process),
     });

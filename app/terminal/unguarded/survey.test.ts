@@ -3,10 +3,13 @@ import { parseProcesses } from './processes.ts';
 import { survey } from './survey.ts';
 
 /** The terminal's guarded bash is 10, and the tmux server 50. The columns are those of `readProcesses`. */
-function suspectsAmong(rows: string, { isCursorBehindText = false, serverPids = [50] } = {}) {
+function suspectsAmong(
+  rows: string,
+  { isCursorBehindText = false, servers = [{ name: 'tmux' as const, pid: 50 }] } = {},
+) {
   const processes = parseProcesses(`10 1 10 Ss /bin/bash --rcfile /my data/bashrc -i\n50 1 50 Ss tmux\n${rows}`);
   const reportOf = ({ pid }: { pid: number }) => (pid === 10 || pid === 99 ? { kubeconfig: undefined } : undefined);
-  return survey({ pid: 10, processes, serverPids, reportOf, isCursorBehindText })
+  return survey({ pid: 10, processes, servers, reportOf, isCursorBehindText })
     .suspects.filter(({ isWaiting }) => isWaiting)
     .map(({ program, within }) => (within ? `${program} in ${within}` : program));
 }
@@ -19,6 +22,7 @@ test.each([
   ['a pane', '11 10 11 S+ /usr/bin/tmux attach\n51 50 51 Ss+ -ksh', ['ksh in tmux']],
   ['a tmux server of the user', '11 10 11 S+ tmux -S /tmp/mine attach', ['tmux']],
   ['a pane that this terminal does not show', '11 10 11 S+ vim\n51 50 51 Ss+ -ksh', []],
+  ['another multiplexer than the pane’s', '11 10 11 S+ zellij\n51 50 51 Ss+ -ksh', ['zellij']],
   ['guarded panes', '11 10 11 S+ tmux new -s one\n99 50 99 Ss+ bash -i', []],
   ['an editor', '11 10 11 S+ vim app.yaml', []],
   ['a pager', '11 10 11 S+ kubectl get pods\n12 10 11 S+ less', []],
@@ -40,5 +44,5 @@ test('a job that a start-up file left behind hides no prompt', () => {
 });
 
 test('a tmux whose server is not the workspace’s is unguarded', () => {
-  expect(suspectsAmong('11 10 11 S+ tmux attach', { serverPids: [] })).toEqual(['tmux']);
+  expect(suspectsAmong('11 10 11 S+ tmux attach', { servers: [] })).toEqual(['tmux']);
 });

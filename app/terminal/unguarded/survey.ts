@@ -1,4 +1,5 @@
 import type { UnguardedPrompt } from '../../contracts/ipc/index.ts';
+import type { RunningServer } from '../multiplexers.ts';
 import { withDescendants, type Process } from './processes.ts';
 import { promptProgram, type PromptProgram } from './prompt-programs.ts';
 import type { GuardReport } from './reports.ts';
@@ -7,8 +8,8 @@ export interface SurveyInput {
   /** The terminal's first process. */
   readonly pid: number;
   readonly processes: readonly Process[];
-  /** Of the workspace's tmux and screen. */
-  readonly serverPids: readonly number[];
+  /** The workspace's tmux and screen. */
+  readonly servers: readonly RunningServer[];
   readonly reportOf: (process: Process) => GuardReport | undefined;
   /** Text stands before the cursor, as behind a prompt. */
   readonly isCursorBehindText: boolean;
@@ -29,11 +30,12 @@ export interface Survey {
 
 /** Looks at all that can show a prompt in one terminal. */
 export function survey(input: SurveyInput): Survey {
-  const { processes, serverPids, reportOf } = input;
+  const { processes, servers, reportOf } = input;
   const own = withDescendants([input.pid], processes);
   const client = own.find((process) => hasKeyboard(process) && kindOf(process) === 'multiplexer');
   const within = client && promptProgram(client.words)?.name;
-  const inPanes = client ? withDescendants(serverPids, processes) : [];
+  const serverPids = servers.filter(({ name }) => name === within).map(({ pid }) => pid);
+  const inPanes = withDescendants(serverPids, processes);
   const suspects = [...new Set([...own, ...inPanes])].flatMap((process): Suspect[] => {
     const program = promptProgram(process.words);
     if (!program || !isSuspect(process, program, input)) return [];
@@ -49,11 +51,11 @@ const kindOf = ({ words }: Process): PromptProgram['kind'] | undefined => prompt
 const hasKeyboard = ({ pid, group, state }: Process): boolean => pid === group && state.includes('+');
 
 function isSuspect(process: Process, { name, kind }: PromptProgram, input: SurveyInput): boolean {
-  const { processes, serverPids, reportOf } = input;
+  const { processes, servers, reportOf } = input;
   if (process.state.startsWith('T')) return false;
   if (kind === 'elsewhere') return hasKeyboard(process);
   if (kind === 'multiplexer') {
-    const hasOwnServer = name !== 'zellij' && serverPids.length > 0 && !namesSocket(name, process.words);
+    const hasOwnServer = servers.some((server) => server.name === name) && !namesSocket(name, process.words);
     return hasKeyboard(process) && !hasOwnServer;
   }
   // A guarded shell that was started from this one has the prompt now.
