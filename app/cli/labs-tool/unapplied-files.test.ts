@@ -126,6 +126,17 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     expect(await told()).toMatch(/^`web\.yaml` differs.*port: 81/);
   });
 
+  test('is no longer called refused once its kind is defined', async () => {
+    await open();
+    save('moon.yaml', manifest('Moon', 'io', {}, 'sky.example/v1'));
+    expect(await told()).toContain('no kind Moon');
+    const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }];
+    const spec = { group: 'sky.example', scope: 'Namespaced', names: { kind: 'Moon', plural: 'moons' }, versions };
+    save('crd.yaml', manifest('CustomResourceDefinition', 'moons.sky.example', { spec }, 'apiextensions.k8s.io/v1'));
+    await bench.play(['kubectl apply -f crd.yaml', 'kubectl apply -f moon.yaml']);
+    expect(await told()).not.toContain('.yaml');
+  });
+
   test('is named untouched only if it defines what the check misses', async () => {
     const files = { 'web.yaml': settings('slow'), 'other.yaml': settings('slow', 'other'), 'first.yaml': service(80) };
     await open({ solve: ['kubectl apply -f first.yaml', APPLY] }, files);

@@ -1,5 +1,5 @@
 // How each object of a file stands to the cluster.
-import type { KubeObject } from '../../contracts/k8s/index.ts';
+import type { CustomResourceDefinition, KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import type { Subject } from '../advice/subjects.ts';
 import type { CheckContext } from '../checks/check.ts';
 import { liveObjects } from '../manifests/live-objects.ts';
@@ -36,6 +36,19 @@ export function isSubject({ definition: { object }, namespace }: Standing, subje
   return object.kind === subject.kind && object.metadata.name === subject.name && isHere;
 }
 
+/** Undefined if the kind is not served. That is remembered for a while, but the learner may just have defined it. */
+async function objectsOfKind(
+  apiVersion: string,
+  kind: string,
+  context: CheckContext,
+): Promise<KubeObject[] | undefined> {
+  const known = await liveObjects({ apiVersion, kind }, context);
+  if (known) return known;
+  const definitions = (await liveObjects({ kind: 'CustomResourceDefinition' }, context)) ?? [];
+  const isDefined = (definitions as Stored<CustomResourceDefinition>[]).some(({ spec }) => spec.names.kind === kind);
+  return isDefined ? liveObjects({ apiVersion, kind }, { ...context, memory: new Map() }) : undefined;
+}
+
 async function standingOf(
   definition: Definition,
   intended: string | undefined,
@@ -44,7 +57,7 @@ async function standingOf(
 ): Promise<Standing> {
   const { object } = definition;
   const { apiVersion, kind, metadata } = object;
-  const all = await liveObjects({ apiVersion, kind }, context);
+  const all = await objectsOfKind(apiVersion, kind, context);
   if (!all)
     return { ...AGREES, definition, namespace: undefined, resource: undefined, live: undefined, isElsewhere: false };
   const { namespaced, resource } = await context.cluster.client.resolveKind(apiVersion, kind);
