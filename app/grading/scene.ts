@@ -20,6 +20,8 @@ export interface StepFiles {
   readonly digestsAtStart: readonly string[];
   readonly otherSteps: readonly Work[];
   readonly hasFault: boolean;
+  /** The learner is to find a fault, so a given file that repairs it would be the solution. */
+  readonly hidesFault: boolean;
   /** `resource/namespace/name` of the objects with a fault that the learner is not to repair. */
   readonly faulted: readonly string[];
   readonly hidesDetails: boolean;
@@ -243,6 +245,7 @@ export class Scene {
       digestsAtStart: filesAtStart[id] ?? [],
       otherSteps: steps.filter((one) => one !== step),
       hasFault: injected.length > 0,
+      hidesFault: step !== undefined && this.#hidesFault(step),
       faulted: lasting.flatMap((fault) => Object.keys(footprints[fault.id] ?? {})),
       hidesDetails: step !== undefined && hidesDetails(step),
     };

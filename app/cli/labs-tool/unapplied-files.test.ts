@@ -90,7 +90,7 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     expect(await told()).toContain(APPLY);
     await bench.play([`kubectl ${verb} -f web.yaml`, 'kubectl get configmap web -o yaml > backup.yaml']);
     expect(await told()).not.toContain('.yaml');
-    await bench.play([`kubectl patch configmap web -p '{"data":{"mode":"other"}}'`]);
+    await bench.play([`kubectl patch configmap web -p '{"data":{"mode":"other"}}'`, 'kubectl annotate pod web a=b']);
     expect(await told()).not.toContain('.yaml');
 
     save('web.yaml', documents.join('---\n').replace('hush', 'private'));
@@ -185,6 +185,15 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     save('db.yaml', `${settings('up', 'db')}---\n${service(80)}`);
     expect(await told()).not.toContain('.yaml');
     save('web.yaml', settings('fast'));
+    expect(await told()).toContain(APPLY);
+  });
+
+  test('is not named untouched if it repairs the fault that the learner is to find', async () => {
+    const given = { apply: 'files/web.yaml' };
+    const faults = [{ id: 'gone', inject: { delete: 'files/web.yaml' }, revert: given, repairedByLearner: true }];
+    await open({ faults: ['gone'], solve: [APPLY] }, { 'web.yaml': settings('fast') }, { faults, setup: [given] });
+    expect(await told()).not.toContain('.yaml');
+    save('web.yaml', settings('quick'));
     expect(await told()).toContain(APPLY);
   });
 

@@ -70,9 +70,9 @@ function unsavedFile({ mentioned, checked }: FileUses, { step, files }: Inquiry)
 }
 
 async function firstUnapplied(uses: FileUses, inquiry: Inquiry): Promise<Found | undefined> {
-  const { step, files, otherSteps, hasFault, context } = inquiry;
+  const { step, files, otherSteps, hasFault, hidesFault, context } = inquiry;
   const setting = { uses, otherSteps: otherSteps.map(fileUsesOf), declared: step.applies?.path, hasFault };
-  const candidates = await candidatesAmong(files, setting, context);
+  const candidates = (await candidatesAmong(files, setting, context)).filter(({ isEdited }) => isEdited || !hidesFault);
   const firstAmong = async (some: readonly Candidate[]): Promise<Found | undefined> => {
     for (const file of some) {
       const found = await examine(file, inquiry);

@@ -44,7 +44,8 @@ export function divergenceOf(manifest: KubeObject, live: KubeObject): Divergence
   const sent = record && comparable(record);
   const isExport = manifest.metadata.uid !== undefined || manifest.metadata.resourceVersion !== undefined;
   const isUnsent = ({ path, inFile }: Difference): boolean => {
-    if (inFile === undefined) return valueAt(sent, path) !== undefined && !isExport;
+    // kubectl's record has an empty map of annotations, which the file never had.
+    if (inFile === undefined) return !isExport && differences(undefined, valueAt(sent, path)).length > 0;
     if (isCurrentExport(manifest, live, path)) return true;
     if (sent && differences(inFile, valueAt(sent, path)).length === 0) return false;
     return (sent !== undefined && !isExport) || !wasPatched(live, path);
