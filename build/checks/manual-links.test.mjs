@@ -38,7 +38,10 @@ const docs = readdirSync(path.join(ROOT, 'docs'), { recursive: true, encoding: '
   .filter((file) => file.endsWith('.md'))
   .map((file) => `docs/${file.replaceAll(path.sep, '/')}`);
 const outlines = new Map(
-  ['README.md', 'CONTRIBUTING.md', 'labs/README.md', ...docs].map((page) => [page, outlineOf(read(page))]),
+  ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'labs/README.md', ...docs].map((page) => [
+    page,
+    outlineOf(read(page)),
+  ]),
 );
 
 /** @param {string} page @param {string} link @returns {boolean} */
