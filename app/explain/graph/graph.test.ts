@@ -247,3 +247,14 @@ test('a warning makes an object amber, and a fault that only Why sees makes it r
   expect(drawn('warning')).toMatchObject({ health: 'waiting', briefStatus: '1 warning', warning: flag.summary });
   expect(drawn('bad')).toMatchObject({ health: 'failed', status: flag.summary });
 });
+
+test('an object that waits keeps its words, and turns red once Why has found a fault', () => {
+  const waiting = make('Deployment.apps', 'web', { spec: { replicas: 1, template: {} }, status: {} });
+  const drawn = (...tones: ('warning' | 'bad')[]) => {
+    const flags = tones.map((tone) => ({ object: refOf(waiting), tone, brief: 'brief', summary: 'No such image.' }));
+    return graphOf([waiting], undefined, '', { problems: [], blocked: [], flags }).nodes[0];
+  };
+  expect(drawn()).toMatchObject({ health: 'waiting' });
+  expect(drawn('warning')).toEqual(drawn());
+  expect(drawn('bad')).toEqual({ ...drawn(), health: 'failed' });
+});

@@ -67,7 +67,7 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
   for (const { object: ref, summary, cause, isWaiting } of diagnosed?.problems ?? []) {
     const object = source.get(ref);
     const node = nodes.get(idOf(ref)) ?? (object && !scope.namespace ? objectNode(object, source, members) : undefined);
-    // A description that admits the trouble keeps the words and the colour that it has on the map.
+    // A description that admits the trouble keeps the words that it has on the map.
     if (node)
       nodes.set(node.id, {
         ...node,
@@ -84,7 +84,7 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
   }
   for (const flag of diagnosed?.flags ?? []) {
     const node = nodes.get(idOf(flag.object));
-    if (node && !isInTrouble(node) && node.health !== 'terminating') nodes.set(node.id, flagged(node, flag));
+    if (node && node.health !== 'terminating') nodes.set(node.id, flagged(node, flag));
   }
   const used = new Set([...nodes.values()].map(({ ref }) => ref.namespace));
   const emptyNamespaces = source
@@ -97,6 +97,7 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
 const isInTrouble = ({ health }: GraphNode): boolean => health === 'failed' || health === 'waiting';
 
 function flagged(node: GraphNode, { tone, brief, summary }: Flag): GraphNode {
+  if (isInTrouble(node)) return tone === 'bad' ? { ...node, health: 'failed' } : node;
   if (tone === 'bad') return { ...node, health: 'failed', status: summary, briefStatus: brief };
   const status = [node.status, brief].filter(Boolean).join(' · ');
   return { ...node, health: 'waiting', status, briefStatus: brief, warning: summary };

@@ -5,7 +5,7 @@
   import { textMeasurer } from '../../diagram/measure-text.ts';
   import type { FaultMark } from '../../../app/contracts/explain/diagnosis.ts';
   import { objectKey } from '../../../app/shared/diagram/object-key.ts';
-  import { flagOf } from '../../../app/shared/map/flags.ts';
+  import { flagOf, waitsInVain } from '../../../app/shared/map/flags.ts';
   import type { AppSummary, OwnerColors } from '../../../app/shared/diagram/workloads.ts';
 
   interface Props {
@@ -19,6 +19,8 @@
   const apps = $derived(
     summaries.map((app) => {
       const mark = marks.find(({ object, tone }) => tone && objectKey(object) === objectKey(app.ref));
+      if (waitsInVain(app.health, mark && flagOf(mark)))
+        return { ...app, health: 'failed' as const, hasWarning: false };
       if (!mark || app.health !== 'ready') return { ...app, hasWarning: false };
       const status = `${app.status} · ${mark.wordings[0]}`;
       return { ...app, health: flagOf(mark).state, status, hasWarning: mark.tone === 'warning' };

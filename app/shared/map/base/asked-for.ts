@@ -8,7 +8,7 @@ import { wantedStatus } from '../../diagram/wanted-status.ts';
 import { drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
 import { isInScope } from '../../namespaces.ts';
 import { showsDetail } from '../details.ts';
-import type { DrawnFlag } from '../flags.ts';
+import { asFault, waitsInVain, type DrawnFlag } from '../flags.ts';
 import { isNamedBy } from '../identity.ts';
 import type { Tone } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
@@ -34,11 +34,13 @@ export function askedFor(sheet: Sheet): Card[] {
   return namespaces.size > 1 ? all.map(withNamespace) : all;
 }
 
-/** A card that admits trouble keeps its words and its colour. */
+/** A card that admits trouble keeps its words. */
 function withFlag(card: Card, flag: DrawnFlag | undefined): Card {
   const { state, status, notes = [] } = card;
   // A Pod's flag is on its figure.
-  if (!flag || card.ref.kind === 'Pod' || (state && ['waiting', 'failed', 'terminating'].includes(state))) return card;
+  if (!flag || card.ref.kind === 'Pod' || state === 'failed' || state === 'terminating') return card;
+  if (waitsInVain(state, flag)) return { ...card, state: 'failed', status: asFault(status), spoken: flag.spoken };
+  if (state === 'waiting') return card;
   const own = status.wordings.slice(0, 1);
   return {
     ...card,

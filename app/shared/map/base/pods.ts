@@ -2,6 +2,7 @@ import { center, right } from '../../diagram/geometry.ts';
 import { groupBy } from '../../diagram/group-by.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { podRef } from '../../diagram/subject.ts';
+import { asFault, waitsInVain } from '../flags.ts';
 import { PLACES } from '../item.ts';
 import { arrangeSeat, isNamed } from '../layout/grid.ts';
 import type { Sheet } from '../sheet.ts';
@@ -37,17 +38,21 @@ export function drawPods(sheet: Sheet): void {
     const isStandIn = standIns.has(`${pod.namespace}/${pod.name}`);
     const wait = pod.isUnlisted ? undefined : contents.waits.get(objectKey(podRef(pod)));
     const mark = pod.isUnlisted ? undefined : contents.marks.get(objectKey(podRef(pod)));
-    const looksFine = pod.health === 'ready' && !(wait ?? mark) && !pod.isUnlisted && !pod.kubectlSays;
-    const flag = looksFine ? contents.flags.get(objectKey(podRef(pod))) : undefined;
-    const state = (wait ?? mark) && pod.health === 'ready' ? 'waiting' : (flag?.state ?? pod.health);
+    const looksFine = pod.health === 'ready' && !(wait ?? mark);
+    const ofWhy = pod.isUnlisted || pod.kubectlSays ? undefined : contents.flags.get(objectKey(podRef(pod)));
+    const flag = looksFine ? ofWhy : undefined;
+    const ownState = (wait ?? mark) && pod.health === 'ready' ? 'waiting' : pod.health;
+    const isStuck = waitsInVain(ownState, ofWhy);
+    const state = isStuck ? 'failed' : (flag?.state ?? ownState);
     const told = input.podNotes?.[pod.name];
     const own = told ? { ...notes.get(pod.id)!, first: [told], usual: [] } : notes.get(pod.id)!;
-    const usual = captionsOf(pod, { wait, mark }, isStandIn ? { ...own, usual: ['stand-in'] } : own, sheet);
+    const plain = captionsOf(pod, { wait, mark }, isStandIn ? { ...own, usual: ['stand-in'] } : own, sheet);
+    const usual = isStuck ? plain.map(asFault) : plain;
     const isFailing = flag?.state === 'failed';
     // What an overlay or a step says of the Pod comes before a warning.
     const place = !isFailing && (sheet.captions.has(pod.id) || told) ? 1 : 0;
     const captions = flag ? usual.toSpliced(place, 0, flag.caption) : usual;
-    const drawn = isFailing ? { ...pod, health: state } : pod;
+    const drawn = isFailing || isStuck ? { ...pod, health: state } : pod;
     const hasNamesake = byName.get(pod.name)!.some(({ namespace }) => namespace !== pod.namespace);
     const spoken = captions.filter(({ wordings }) => wordings !== own.namespace).map(({ wordings }) => wordings[0]);
     const status = `${isStandIn ? 'Stand-in · ' : ''}${pod.status}`;
@@ -64,7 +69,7 @@ export function drawPods(sheet: Sheet): void {
           pod.kubectlSays && `kubectl says ${pod.kubectlSays}`,
           ...spoken,
           wait?.[0],
-          flag?.spoken,
+          (isStuck ? ofWhy : flag)?.spoken,
         ]),
       ]
         .filter(Boolean)
