@@ -5,6 +5,7 @@ import { buildGraph } from '../../explain/graph/graph.ts';
 import { CommandSelector, matchesOfObject } from '../../explain/graph/selector-use.ts';
 import { listFlags } from '../../explain/why/flags.ts';
 import type { MapFeatureFactory } from './feature.ts';
+import { keptByCost } from './kept-by-cost.ts';
 
 /** Diagnosing every object costs more than building the graph, and its result can change without any object. */
 const DIAGNOSIS_KEPT_MS = 1_000;
@@ -14,6 +15,7 @@ export const graphFeature: MapFeatureFactory = ({ cluster, explanations, gate, c
   // The caches of two clusters can be at the same version.
   const instance = randomUUID();
   const commandSelector = new CommandSelector(cluster.capability('trace'));
+  const flagsOf = keptByCost(clock, listFlags);
   let latest: { readonly at: number; readonly diagnosed: Diagnosed; readonly count: number } | undefined;
 
   async function diagnose(): Promise<NonNullable<typeof latest>> {
@@ -22,7 +24,7 @@ export const graphFeature: MapFeatureFactory = ({ cluster, explanations, gate, c
     // As the title bar, which counts nothing where finding the unhealthy object is the task.
     const isFree = gate.verdict('diagnosis') === 'allow';
     const problems = isFree ? problemsWithCauses(context) : [];
-    const diagnosed = { problems, flags: isFree ? listFlags(context) : [], blocked: blockedTraffic(context) };
+    const diagnosed = { problems, flags: isFree ? flagsOf(context) : [], blocked: blockedTraffic(context) };
     const hasChanged = JSON.stringify(diagnosed) !== JSON.stringify(latest?.diagnosed);
     return (latest = { at: clock.now(), diagnosed, count: (latest?.count ?? 0) + Number(hasChanged) });
   }

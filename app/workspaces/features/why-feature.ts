@@ -5,13 +5,15 @@ import type { KubeObject, Pod } from '../../contracts/k8s/index.ts';
 import { followRequest } from '../../explain/request/follow.ts';
 import { INTERNET, podSource, sourceNodes } from '../../explain/request/source.ts';
 import { faultMarks, flagMarks } from '../../explain/why/marks.ts';
+import { keptByCost } from './kept-by-cost.ts';
 
 const MAX_SOURCES = 30;
 const MODES: Readonly<Record<Verdict, WhyMode>> = { allow: 'on', 'counts-as-help': 'hint', refuse: 'off' };
 
 /** Serves Why and Follow a request. */
-export const whyFeature: MapFeatureFactory = ({ explanations, gate }) => {
+export const whyFeature: MapFeatureFactory = ({ explanations, gate, clock }) => {
   const { why } = explanations;
+  const flagsOf = keptByCost(clock, flagMarks);
   const isFree = (): boolean => gate.verdict('diagnosis') === 'allow';
   return {
     handlers: {
@@ -24,7 +26,7 @@ export const whyFeature: MapFeatureFactory = ({ explanations, gate }) => {
       async 'why:marks'() {
         if (!isFree()) return [];
         const context = await why.withRecentLogs();
-        return [...faultMarks(context), ...flagMarks(context)];
+        return [...faultMarks(context), ...flagsOf(context)];
       },
       async 'request:sources'({ object }) {
         const context = await why.investigation();
