@@ -30,5 +30,6 @@ export default defineConfig({
     // These only end a test that hangs. Speed is measured by npm run bench.
     testTimeout: 120_000,
     hookTimeout: 120_000,
+    expect: { poll: { timeout: 30_000 } },
   },
 });
