@@ -9,6 +9,7 @@ import { budgetTable } from './suite-budgets.mjs';
  * @property {number} failed
  * @property {number} [cached] not run, because the same inputs have passed before
  * @property {string[]} [skipped] one name for each test that could not run
+ * @property {string[]} [failures] the names of the tests that failed, where a suite knows them
  * @property {string[]} [late] what passed only at a second try
  * @property {string} [output] shown when something failed
  *
@@ -28,6 +29,8 @@ import { budgetTable } from './suite-budgets.mjs';
  * @property {number} [budgetSeconds]
  * @property {number} busyPercent of the whole machine meanwhile
  */
+
+const MOST_NAMED = 20;
 
 /** @param {Result} result */
 const counts = ({ passed, failed, skipped = [] }) => `${passed} passed, ${failed} failed, ${skipped.length} skipped`;
@@ -87,6 +90,8 @@ function printTotals(outcomes, print, flags) {
   const failedSuites = outcomes.filter(({ result }) => result.failed > 0).map(({ name }) => name);
   const skipped = results.flatMap((result) => result.skipped ?? []);
   for (const line of [...budgetTable(outcomes), ...skippedSummary(skipped)]) print(line);
+  // A CI service may show only the end of a log.
+  for (const name of results.flatMap(({ failures = [] }) => failures).slice(0, MOST_NAMED)) print(`Failed: ${name}`);
   const repeat = [...flags, '--only', failedSuites.join(',')].join(' ');
   // Without the variable, which .ci/run sets, that suite would be skipped.
   const rig = failedSuites.includes('kind') && process.env['ORRERY_KIND_RIG'];

@@ -37,6 +37,11 @@ it('fails a suite that throws or runs nothing, and goes on', async () => {
   expect(lines.at(-1)).toBe('1 passed, 2 failed, 0 skipped');
 });
 
+it('names the tests that failed at the end', async () => {
+  const { lines } = await report(async () => ({ passed: 1, failed: 1, failures: ['app/a.test.ts: links'] }));
+  expect(lines.at(-3)).toBe('Failed: app/a.test.ts: links');
+});
+
 it('keeps cached proofs out of the last line', async () => {
   const { isGreen, lines } = await report(async () => ({ passed: 0, failed: 0, cached: 3 }));
   expect(isGreen).toBe(true);

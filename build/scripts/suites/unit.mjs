@@ -69,16 +69,19 @@ async function runVitest(suite, selection, node) {
   /** @type {import('vitest/reporters').JsonTestResults} */
   const report = JSON.parse(readFileSync(file, 'utf8'));
   writeFileSync(path.join(cache, `${suite}.log`), timesOfFiles(report));
-  const skipped = report.testResults.flatMap(({ name, assertionResults }) =>
-    assertionResults
-      .filter(({ status }) => status !== 'passed' && status !== 'failed')
-      .map(({ fullName }) => `${path.relative(root, name)}: ${fullName}`),
-  );
+  /** @param {(status: string) => boolean} isWanted */
+  const namesOf = (isWanted) =>
+    report.testResults.flatMap(({ name, assertionResults }) =>
+      assertionResults
+        .filter(({ status }) => isWanted(status))
+        .map(({ fullName }) => `${path.relative(root, name)}: ${fullName}`),
+    );
   // A file that does not load, or an unhandled rejection, fails the run without failing a test.
   return {
     passed: report.numPassedTests,
     failed: Math.max(report.numFailedTests, code === 0 ? 0 : 1),
-    skipped,
+    failures: namesOf((status) => status === 'failed'),
+    skipped: namesOf((status) => status !== 'passed' && status !== 'failed'),
     output,
   };
 }
