@@ -32,11 +32,11 @@ it.each([
 ] as const)('draws a Pod and a Deployment that wait, with the tone %s, as %s and in their own words', (tone, state) => {
   const pending = replica('web', 1, 0, { phase: 'Pending', ready: false, status: 'Pending' });
   const plain = clusterOf(2, [pending]);
-  const unmet = { ...plain, wanted: plain.wanted.map((view) => ({ ...view, state: 'gap' as const })) };
+  const unmet = { ...plain, wanted: plain.wanted!.map((view) => ({ ...view, state: 'gap' as const })) };
   const objects = [{ kind: 'Pod', namespace: pending.namespace, name: pending.name }, unmet.wanted[0]!.ref];
   const marks = objects.map((object) => ({ object, tone, wordings: ['brief'], summary: 'No node fits.' }));
   const scene = sceneOf(unmet, { marks });
-  const items = objects.map(({ name }) => scene.items.find(({ target }) => target?.name === name));
+  const items = objects.map(({ kind, name }) => scene.items.find(({ label }) => label?.startsWith(`${kind} ${name},`)));
   expect(legibilityProblems(scene)).toEqual([]);
   expect(items.map((item) => item?.state)).toEqual([state, state]);
   expect(items[0]?.label).toContain('Pending');

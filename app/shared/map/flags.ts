@@ -1,6 +1,6 @@
 // An object for which Why has a warning or a fault, whatever its status says.
 import type { FaultMark } from '../../contracts/explain/diagnosis.ts';
-import type { Health } from '../../contracts/explain/health.ts';
+import type { Item } from './item.ts';
 import type { Caption } from './typesetter.ts';
 
 export interface DrawnFlag {
@@ -23,5 +23,5 @@ export function flagOf({ tone, wordings, summary }: FaultMark): DrawnFlag {
 export const asFault = (caption: Caption): Caption => (caption.tone === 'warn' ? { ...caption, tone: 'bad' } : caption);
 
 /** What has a fault must not look as if it were on its way. */
-export const waitsInVain = (state: Health | undefined, flag: DrawnFlag | undefined): boolean =>
+export const waitsInVain = (state: Item['state'], flag: DrawnFlag | undefined): boolean =>
   state === 'waiting' && flag?.state === 'failed';
