@@ -41,6 +41,19 @@ const CASES: Record<string, Manifest[]> = {
     }),
   ],
   'port-name': [deployment({ ports: [{ containerPort: 80 }], readinessProbe: { httpGet: { port: 'http' } } })],
+  'error-loop': [deployment(script('while true; do echo "ERROR cannot save order $RANDOM"; sleep 10; done'))],
+  'wrong-group': [
+    manifest('Role', 'reader', { rules: [{ apiGroups: [''], resources: ['deployments', 'pods'], verbs: ['list'] }] }),
+    manifest('Role', 'useless', { rules: [{ apiGroups: ['apps'], resources: ['pods/log'], verbs: ['get'] }] }),
+    manifest('Role', 'unserved', { rules: [{ apiGroups: ['extensions'], resources: ['ingresses'], verbs: ['get'] }] }),
+    ...['reader', 'useless'].flatMap((name) => [
+      manifest('ServiceAccount', name),
+      manifest('RoleBinding', name, {
+        roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name },
+        subjects: [{ kind: 'ServiceAccount', name }],
+      }),
+    ]),
+  ],
   'init-loop': [waitingFor(script('while true; do echo waiting; sleep 5; done'))],
   'init-server': [waitingFor({ image: 'redis:7' })],
 };
@@ -79,6 +92,12 @@ it.each([
   ['one-string', 'deploy/web', /^warning: .*keeps getting the warning Unhealthy.*liveness probe .*cannot run it/],
   ['slow-start', 'deploy/web', /^good: /],
   ['port-name', 'deploy/web', /^bad: .*port named http, but container app has no port with that name/],
+  ['error-loop', 'deploy/web', /^warning: .*keeps logging an error: ERROR cannot save order \d+/],
+  ['wrong-group', 'role/reader', /^warning: .*for deployments has apiGroups: \[""\], and needs "apps"/],
+  ['wrong-group', 'role/useless', /^warning: .*for pods\/log has apiGroups: \["apps"\], and needs ""/],
+  ['wrong-group', 'role/unserved', /^good: /],
+  ['wrong-group', 'sa/reader', /may list pods\./],
+  ['wrong-group', 'sa/useless', /only to rules that have no effect/],
   ['init-loop', 'deploy/web', /^bad: (?!.*Deadline).*must exit .* It runs "sh -c while true; do echo waiting/],
   ['init-server', 'deploy/web', /^bad: (?!.*Deadline).*default command of image redis:7.*port 6379.*sidecar/],
 ])('in the case %s, %s is %s', (namespace, target, words) => said(namespace, target).toMatch(words));

@@ -5,6 +5,8 @@ export const ALL_NAMESPACES = '*';
 
 /** Read access to a cluster's objects. Every object has its `kind` and `apiVersion`. Never mutate one. */
 export interface ObjectSource {
+  /** Absent for objects of the past. */
+  readonly kinds?: readonly { readonly group: string; readonly resource: string }[];
   all(): readonly Stored<KubeObject>[];
   /** `list<Pod>('Pod', 'default')`. Without a namespace: from all namespaces. */
   list<T = KubeObject>(kind: string, namespace?: string): readonly Stored<T>[];

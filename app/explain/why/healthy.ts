@@ -4,6 +4,7 @@ import { isWarning } from '../../shared/diagnosis-tone.ts';
 import { refOf } from '../objects/object-source.ts';
 import { isReady } from '../objects/pods.ts';
 import { ANALYZERS } from './analyzers/index.ts';
+import { effectivePart } from './analyzers/role.ts';
 import { bindingsOf, formatPolicyRule, knowsAllGrants, rulesGrantedBy } from './causes/access.ts';
 import { scaledToZero } from './causes/empty-selector.ts';
 import { policiesFor } from './causes/network-policies.ts';
@@ -67,7 +68,9 @@ function stateOf(object: Stored<KubeObject>, context: Investigation): State {
     case 'ServiceAccount': {
       if (!knowsAllGrants(context))
         return [`${name} exists.`, ...limit('You may not list all bindings, so Orrery cannot tell what it may do.')];
-      const rules = bindingsOf(refOf(object), context).flatMap((binding) => rulesGrantedBy(binding, context));
+      const granted = bindingsOf(refOf(object), context).flatMap((binding) => rulesGrantedBy(binding, context));
+      const rules = granted.flatMap((rule) => effectivePart(rule, context) ?? []);
+      if (granted.length > 0 && rules.length === 0) return [`${name} is bound only to rules that have no effect.`];
       const more = rules.length > 4 ? '; and more' : '';
       return rules.length > 0
         ? [`${name} may ${rules.slice(0, 4).map(formatPolicyRule).join('; ')}${more}.`]

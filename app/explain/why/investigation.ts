@@ -15,6 +15,7 @@ import { notYetInstalled } from './causes/helm.ts';
 import { ifOutdated, type Change, type Failure } from './evidence.ts';
 import { about, asNote, firstFinding, type Analyzer, type Finding } from './finding.ts';
 import { LabelIndex } from './label-index.ts';
+import type { LogTail } from './log-tail.ts';
 import type { LookUp } from './look-ups.ts';
 import { isSimilar, listed, named } from './words.ts';
 
@@ -25,7 +26,7 @@ export interface InvestigationOptions {
   /** On the cluster's clock. */
   readonly now: number;
   /** The last lines of a log; undefined if it has not been read. */
-  readonly log?: (query: LogQuery) => readonly string[] | undefined;
+  readonly log?: (query: LogQuery) => LogTail | undefined;
   /** Absent: nothing is read. */
   readonly lookUp?: LookUp | undefined;
   /** For `lookUp`: an object of a kind that is not watched. */
@@ -110,7 +111,7 @@ export class Investigation extends ObjectIndex {
   }
 
   /** No lines prove nothing: the log may not have been read. */
-  readonly log = (query: LogQuery): readonly string[] => this.logIfRead(query) ?? [];
+  readonly log = (query: LogQuery): LogTail => this.logIfRead(query) ?? [];
 
   readonly healthOf = (component: string): ComponentHealth | undefined => healthIn(this.components, component);
 

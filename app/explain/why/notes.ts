@@ -15,6 +15,7 @@ import { failedReleaseNote } from './causes/helm.ts';
 import { olderTemplate } from './causes/older-template.ts';
 import { listeningNotes, unmappedPort } from './causes/ports.ts';
 import { recordedFacts } from './causes/recorded-facts.ts';
+import { recurringErrors } from './causes/recurring-errors.ts';
 import { recurringWarnings } from './causes/recurring-warnings.ts';
 import { pathNotServed, staleConfiguration } from './causes/reservations.ts';
 import { undoneEditNote } from './causes/rival-writers.ts';
@@ -54,6 +55,7 @@ const SOURCES: readonly NoteSource[] = [
   ({ object }, context) => unlessShipped(recurringWarnings(object, context), object, context),
   ({ pods }, context) =>
     onceForReplicas(pods.filter(isReady), (pod) => unlessShipped(recurringWarnings(pod, context), pod, context)),
+  ({ pods }, context) => onceForReplicas(pods.filter(isReady), (pod) => recurringErrors(pod, context)),
   ({ pods }, context) => listeningNotes(pods, context),
   ({ object }, context) => unreconciledNotes(object, context),
   ({ pods }, context) =>

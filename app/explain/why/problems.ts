@@ -36,7 +36,7 @@ const LISTED_KINDS = [
 ];
 
 /** Further kinds whose warnings are listed. */
-const WARNED_KINDS = ['NetworkPolicy', 'RoleBinding', 'ClusterRoleBinding', 'ServiceAccount'];
+const WARNED_KINDS = ['NetworkPolicy', 'Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding', 'ServiceAccount'];
 
 type Listed = [Stored<KubeObject>, Finding];
 

@@ -4,6 +4,7 @@ import type { Diagnosis, DiagnosisCause, Flag, Problem } from '../../contracts/e
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject, Pod } from '../../contracts/k8s/index.ts';
+import { isSystemObject } from '../../shared/namespaces.ts';
 import { groupedByCause } from '../../shared/problem-groups.ts';
 import { conditionsOf } from '../objects/conditions.ts';
 import { readLog } from '../objects/logs.ts';
@@ -16,7 +17,6 @@ import { apiDown, certificateExpired } from './causes/api-servers.ts';
 import { withOlderBuild } from './causes/builds.ts';
 import { deletedNodes } from './causes/deleted-nodes.ts';
 import { etcdFull, leftoverMembers } from './causes/etcd.ts';
-import { showStrayReturns } from './causes/line-ends.ts';
 import { adminLockedOut } from './causes/lost-data.ts';
 import { apiServerNode } from './causes/machines.ts';
 import { awaitsNextTry, chainOf, gistOf, rootOf, type Finding } from './finding.ts';
@@ -24,6 +24,7 @@ import { faultOf, verdictOf } from './flags.ts';
 import { gitOrigin } from './flux/origin.ts';
 import { healthyDiagnosis } from './healthy.ts';
 import { Investigation } from './investigation.ts';
+import { LOG_LINES, logLinesOf, timedTailOf, type LogTail } from './log-tail.ts';
 import { LookUps, type LookUp } from './look-ups.ts';
 import { isProblem, listProblems, listWarned } from './problems.ts';
 import { RecentLogs } from './recent-logs.ts';
@@ -33,7 +34,6 @@ import { componentLog, withLog } from './component-log.ts';
 
 export { plainText };
 
-const LOG_LINES = 15;
 /** A diagnosis reads the logs that its analyzers ask for first, then runs again. Healthy replicas are only sampled. */
 const LOG_ROUNDS = 2;
 const LOGS_PER_ROUND = 4;
@@ -213,7 +213,7 @@ export class Why {
     findingsIn: (answer: T) => Finding[],
     lookUps: LookUps,
   ): Promise<T> {
-    const logs = new Map<string, readonly string[] | undefined>();
+    const logs = new Map<string, LogTail | undefined>();
     for (let round = 0; ; round++) {
       const wanted = new Map<string, LogQuery>();
       const context = await this.investigation((query) => {
@@ -234,10 +234,13 @@ export class Why {
     }
   }
 
-  async #logLines(query: LogQuery): Promise<string[] | undefined> {
+  async #logLines(query: LogQuery): Promise<LogTail | undefined> {
+    const client = this.#cluster.pollingClient ?? this.#cluster.client;
+    // Only an app's errors are timed. A component's lines must show the same times as in kubectl logs.
+    const timestamps = !isSystemObject(query.pod);
     // A log that cannot be read only makes the diagnosis less specific.
-    const lines = await readLog(this.#cluster.pollingClient ?? this.#cluster.client, query, LOG_LINES).then(
-      logLinesOf,
+    const lines = await readLog(client, query, LOG_LINES, { timestamps }).then<LogTail, undefined>(
+      timestamps ? timedTailOf : logLinesOf,
       () => undefined,
     );
     if (lines) this.#recentLogs.keep(query, lines);
@@ -340,11 +343,3 @@ export function causeOf({ summary, object, component, evidence = [] }: Finding):
   const lines = [...new Set(evidence.flatMap((line) => (line ? plainText(line) : [])))];
   return { summary: plainText(summary), object, component, evidence: lines.length > 0 ? lines : undefined };
 }
-
-/** A line that was indented keeps one space, because it continues the line before it. */
-export const logLinesOf = (text: string): string[] =>
-  showStrayReturns(text)
-    .split('\n')
-    .filter(plainText)
-    .map((line) => (/^[ \t]/.test(line) ? ' ' : '') + plainText(line))
-    .slice(-LOG_LINES);

@@ -6,7 +6,7 @@ import { readLog } from '../../explain/objects/logs.ts';
 import { refOf } from '../../explain/objects/object-source.ts';
 import { isReady } from '../../explain/objects/pods.ts';
 import { causeInLog } from '../../explain/why/causes/log-causes.ts';
-import { logLinesOf } from '../../explain/why/why.ts';
+import { logLinesOf } from '../../explain/why/log-tail.ts';
 import { DELIVERY, deployment, manifest, podSpec, service, TestLab, type Manifest } from '../../lab-server/testing.ts';
 import { IMAGES } from '../../sim/images/catalogue.ts';
 import { FAULTS, usualRunOf, VARIATIONS, type App } from './variations.ts';

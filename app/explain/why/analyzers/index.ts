@@ -23,6 +23,7 @@ import { podAnalyzer } from './pod.ts';
 import { replicaSetAnalyzer } from './replica-set.ts';
 import { rivalWritersAnalyzer } from './rival-writers.ts';
 import { roleBindingAnalyzer } from './role-binding.ts';
+import { roleAnalyzer } from './role.ts';
 import { runningPodAnalyzer } from './running-pod.ts';
 import { serviceAccountAnalyzer } from './service-account.ts';
 import { serviceNameAnalyzer } from './service-name.ts';
@@ -69,6 +70,7 @@ export const ANALYZERS: readonly Analyzer[] = [
   appliedReplicasAnalyzer,
   apiServiceAnalyzer,
   webhookAnalyzer,
+  roleAnalyzer,
   roleBindingAnalyzer,
   serviceAccountAnalyzer,
   fluxAnalyzer,

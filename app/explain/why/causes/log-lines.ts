@@ -19,7 +19,7 @@ const DATA_CHMOD = /^chmod: .*\/var\/lib\/postgresql\b/;
 const GIVES_UP = /\b(giving up|gave up|retries|attempts|tries)\b/i;
 const CONTINUATION = /^\s|^Caused by\b|\b(detail|hint): /i;
 /** Two quoted lines must fit into one summary. */
-const QUOTE_LENGTH = 200;
+export const QUOTE_LENGTH = 200;
 
 const isIgnored = (line: string): boolean => NOTICE.test(line) || SOCKET_CHMOD.test(line);
 
@@ -27,15 +27,16 @@ export const isHarmless = (line: string): boolean => isIgnored(line) || levelOf(
 
 export const isWarning = (line: string): boolean => levelOf(line) === 'warning';
 
-const isLabelledError = (line: string): boolean => levelOf(line) === 'error' || levelOf(line) === 'fatal';
+export const isLabelledError = (line: string): boolean => levelOf(line) === 'error' || levelOf(line) === 'fatal';
 
 export const isError = (line: string): boolean =>
   !isHarmless(line) &&
   (isLabelledError(line) || [NETWORK_ERROR, OWN_REASON, OTHER_ERROR].some((pattern) => pattern.test(line)));
 
 /** Times, counters and process ids differ from one try to the next. */
+export const shapeOf = (line: string): string => line.replace(/\d+/g, '0');
+
 export function isRepeated(line: string, lines: readonly string[]): boolean {
-  const shapeOf = (one: string): string => one.replace(/\d+/g, '0');
   return lines.filter((other) => shapeOf(other) === shapeOf(line)).length > 1;
 }
 

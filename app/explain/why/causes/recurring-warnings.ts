@@ -11,14 +11,10 @@ import type { Investigation } from '../investigation.ts';
 import { noteOf } from '../note.ts';
 import { named } from '../words.ts';
 import { failingProbe, PROBE_TYPES } from './probes.ts';
+import { stillRecurs } from './recurrence.ts';
 
-/** Two may be chance. */
-const LEAST_COUNT = 3;
 /** After a burst of 25 events about an object, client-go sends only one in five minutes. The object's other events count too. */
 const THROTTLED = { afterCount: 25, gapMs: 300_000 };
-/** A backoff doubles the gap, and times are rounded to seconds. */
-const GAP_SPREAD = 2;
-const ROUNDING_MS = 2_000;
 
 const countOf = (events: readonly CoreV1Event[]): number =>
   events.reduce((sum, { series, count }) => sum + (series?.count ?? count ?? 1), 0);
@@ -45,16 +41,11 @@ function lastChangeOf(object: Stored<KubeObject>): number {
   return Math.max(lastWriteOf(object), ...transitions.map(Date.parse));
 }
 
-/** Whether they have come often, and the time for the next has not passed yet. @param events newest first */
+/** @param events newest first */
 function isDue(events: readonly Stored<CoreV1Event>[], isThrottled: boolean, { now }: Investigation): boolean {
-  const count = countOf(events);
-  if (count < LEAST_COUNT) return false;
   const starts = events.map((one) => Date.parse(one.firstTimestamp ?? one.eventTime ?? one.metadata.creationTimestamp));
-  const last = eventTime(events[0]!);
-  const gapMs = (last - Math.min(...starts)) / (count - 1);
-  // A program that fails a probe once a day is not failing now.
-  if (gapMs > THROTTLED.gapMs * GAP_SPREAD) return false;
-  return now - last <= GAP_SPREAD * gapMs + ROUNDING_MS + (isThrottled ? THROTTLED.gapMs : 0);
+  const series = { count: countOf(events), first: Math.min(...starts), last: eventTime(events[0]!) };
+  return stillRecurs(series, now - (isThrottled ? THROTTLED.gapMs : 0));
 }
 
 function findingOf(object: Stored<KubeObject>, event: Stored<CoreV1Event>, context: Investigation): Finding {
