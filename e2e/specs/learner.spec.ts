@@ -84,7 +84,7 @@ test('manifests: in the Editor, with Diff and Apply', async ({ orrery }, info) =
   await learner.replaceLine('minReadySecond', 'minReadySeconds: 5');
   await learner.press(/^Diff: /);
   await window.terminal.shows(/^\+ +minReadySeconds: 5/m);
-  await learner.isCorrected('explain', 'does not have that setting');
+  await learner.isCorrected('explain', 'saving a file does not apply it');
   await window.page.screenshot({ path: info.outputPath('diff.png') });
   await learner.apply('shop configured');
 
