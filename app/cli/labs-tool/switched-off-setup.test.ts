@@ -28,6 +28,8 @@ async function reach(second: object, own: Action[], checks: object[] = QUESTION)
   const run = await bench.open(parseChapter(`---\n${text}\n---\n`, `${bench.folder}/chapter`));
   await act(own, run.context());
   const { setup } = await run.skip('first');
+  // On a node that has just booted, the kubelet has yet to start kube-proxy.
+  await bench.cluster.capability('time')!.advance(5_000);
   const parts = bench.cluster.capability('components')!.list();
   return { setup, stopped: parts.filter(({ running }) => !running).map(({ id }) => id) };
 }
