@@ -14,6 +14,11 @@ import { REHEARSAL_FAULTS, type Fault } from './rehearsal-faults.ts';
 const SEEDS = (process.env['CAUSE_SEEDS'] ?? '1').split(',').map(Number);
 const FAULTS = Object.entries({ ...LASTING_FAULTS, ...REHEARSAL_FAULTS });
 const CORE = { group: '', version: 'v1' };
+/**
+ * Together, two look-alikes are a fault of the Pod: a sidecar logs that it cannot reach a Service that has no Pods.
+ * Why tells that about Service web only if it has no fault of its own.
+ */
+const OF_SIDECAR = 'The selector app=decoy of Service decoy matches no Pod';
 
 interface Observation {
   readonly works: boolean;
@@ -39,7 +44,8 @@ async function observe({ scenario }: Fault, namespace: string): Promise<Observat
   if (!scenario) {
     const { healthy, verdict, causes } = await lab.why(`service/web -n ${namespace}`);
     const cause = verdict === 'unknown' ? undefined : causes.at(-1)?.summary;
-    return { works: healthy, cause, everythingSaid: causes.map(({ summary }) => summary).join(' ') };
+    const works = healthy || cause?.startsWith(OF_SIDECAR) === true;
+    return { works, cause, everythingSaid: causes.map(({ summary }) => summary).join(' ') };
   }
   const { result } = await playScenario(scenario, {
     openCopy: captureCluster(lab.cluster),
@@ -103,6 +109,6 @@ describe.each(SEEDS)('with the look-alikes of seed %i', (seed) => {
       expect(help?.explanation).toMatch(fault.says);
     }
     await typeOnNode(own.cluster.sim, fault.cure, 0, 120_000);
-    await expect.poll(() => own.rootCause('service/web'), DELIVERY).toBe('healthy');
+    await expect.poll(() => own.rootCause('service/web'), DELIVERY).toMatch(new RegExp(`^(healthy$|${OF_SIDECAR})`));
   });
 });
