@@ -85,6 +85,7 @@ test('manifests: in the Editor, with Diff and Apply', async ({ orrery }, info) =
   await learner.press(/^Diff: /);
   await window.terminal.shows(/^\+ +minReadySeconds: 5/m);
   await learner.isCorrected('explain', 'saving a file does not apply it');
+  await expect(learner.step('explain')).not.toContainText('Your last command failed');
   await window.page.screenshot({ path: info.outputPath('diff.png') });
   await learner.apply('shop configured');
 

@@ -4,6 +4,7 @@
   import { notices } from '../../state/notices.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { useEditor } from '../editor/editor.ts';
+  import { hasFoundDifferences } from '../terminal/exit-status.ts';
   import { useLab } from './lab.svelte.ts';
 
   /** What keeps the current step from passing, whatever its checks are: paused time, a deleted file or a refused command. */
@@ -35,7 +36,10 @@
     const stops = [
       bridge.on('time:changed', ({ paused }) => (isPaused = paused)),
       bridge.on('terminal:result', ({ result }) => {
-        if (!result.isRunning) hasFailed = result.exitCode === 1 && /\b(kubectl|k|helm) /.test(result.commandLine);
+        if (result.isRunning) return;
+        const { commandLine, exitCode } = result;
+        const isRefused = exitCode === 1 && /\b(kubectl|k|helm) /.test(commandLine);
+        hasFailed = isRefused && !hasFoundDifferences(commandLine, exitCode);
         findMissingFiles().catch(logDefect);
       }),
     ];

@@ -1,5 +1,6 @@
 import type { IMarker, Terminal } from '@xterm/xterm';
 import type { GutterMark } from '../../../app/contracts/ipc/terminals.ts';
+import { hasFoundDifferences } from './exit-status.ts';
 
 /** Marks each finished command in the margin: a dot for success, a cross for failure. */
 export class CommandGutter {
@@ -51,7 +52,7 @@ export class CommandGutter {
     this.#finished.add(marker);
     marker.onDispose(() => this.#finished.delete(marker));
     const commandLine = this.#terminal.buffer.normal.getLine(marker.line)?.translateToString(true) ?? '';
-    const foundDifferences = exitCode === 1 && /\$ (kubectl|k) diff [^|;&]*$/.test(commandLine);
+    const foundDifferences = hasFoundDifferences(commandLine, exitCode);
     this.#terminal.registerDecoration({ marker })?.onRender((element) => {
       element.classList.add('command-mark', exitCode === 0 || foundDifferences ? 'succeeded' : 'failed');
       element.title = `Exit status ${exitCode}${foundDifferences ? ': there are differences' : ''}`;
