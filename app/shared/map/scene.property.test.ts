@@ -51,6 +51,20 @@ it('is legible, and keeps each Pod in its node', () => {
   fc.assert(property, RUNS);
 });
 
+it('gives a word to each fault that Why has found, under any overlay', () => {
+  const property = fc.property(situations, ({ cluster, ...view }) => {
+    const wanted = cluster.wanted!.map((one) => ({ ...one, state: 'gap' as const }));
+    const pods = cluster.pods.map(({ namespace, name }) => ({ kind: 'Pod', namespace, name }));
+    const objects = [...pods, ...wanted.map(({ ref }) => ref)];
+    const marks = objects.map((object) => ({ object, tone: 'bad' as const, wordings: ['has a fault'], summary: '' }));
+    // An overlay's own words about a card are plain.
+    const services = wanted.map(({ ref }) => ({ ref, note: 'no endpoints', isBroken: false }));
+    const traffic = { ...view.traffic, map: { ...view.traffic.map!, services } };
+    expect(legibilityProblems(sceneOf({ ...cluster, wanted }, { ...view, traffic, marks }))).toEqual([]);
+  });
+  fc.assert(property, RUNS);
+});
+
 it('notices a failure without its word, and an item on another', () => {
   const scene = sceneOf(clusterOf(1, [replica('web', 1, 1, { status: 'Error' })]));
   const failed = scene.items.find(({ shape }) => shape === 'pod')!;

@@ -8,7 +8,7 @@ import { wantedStatus } from '../../diagram/wanted-status.ts';
 import { drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
 import { isInScope } from '../../namespaces.ts';
 import { showsDetail } from '../details.ts';
-import { asFault, waitsInVain, type DrawnFlag } from '../flags.ts';
+import { waitsInVain, type DrawnFlag } from '../flags.ts';
 import { isNamedBy } from '../identity.ts';
 import type { Tone } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
@@ -39,7 +39,10 @@ function withFlag(card: Card, flag: DrawnFlag | undefined): Card {
   const { state, status, notes = [] } = card;
   // A Pod's flag is on its figure.
   if (!flag || card.ref.kind === 'Pod' || state === 'failed' || state === 'terminating') return card;
-  if (waitsInVain(state, flag)) return { ...card, state: 'failed', status: asFault(status), spoken: flag.spoken };
+  if (waitsInVain(state, flag)) {
+    const wordings = [...status.wordings, ...flag.caption.wordings];
+    return { ...card, state: 'failed', status: { ...status, wordings, tone: 'bad' }, spoken: flag.spoken };
+  }
   if (state === 'waiting') return card;
   const own = status.wordings.slice(0, 1);
   return {
