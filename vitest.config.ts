@@ -24,7 +24,7 @@ export default defineConfig({
     isolate: false,
     sequence: { sequencer: ByEnvironment },
     // Transforming the simulator's source is most of a short run.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     maxWorkers: '100%',
     env: { KUBE_CACHE_MUTATION_DETECTOR: 'true' },
     // These only end a test that hangs. Speed is measured by npm run bench.

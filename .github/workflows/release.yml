@@ -32,7 +32,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - if: runner.os == 'Linux'
         run: |
           sudo apt-get update
@@ -103,7 +103,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: npm run book -- --out dist/orrery-book
         env:
           ORRERY_HOMEPAGE: ${{ github.server_url }}/${{ github.repository }}
@@ -143,7 +143,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - run: npm ci --ignore-scripts --omit=dev
       - uses: actions/download-artifact@v7
         with:

@@ -12,7 +12,7 @@ const BUNDLES = [
 /** What kubectl trusts when the kubeconfig names no authority. Node alone would use only its built-in list. */
 export function systemAuthorities(): string[] {
   const bundle = [process.env['SSL_CERT_FILE'] ?? '', ...BUNDLES].find((file) => existsSync(file));
-  // From Node 22.15 on. It also reads the stores of macOS and Windows.
+  // The fallback Electron lacks it. It also reads the stores of macOS and Windows.
   const { getCACertificates } = tls as { getCACertificates?: (type: 'system') => string[] };
   return [
     ...tls.rootCertificates,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiSchema } from '../contracts/ipc/schemas.ts';
 import { findProblemsAtCause } from './cause.ts';
@@ -149,7 +149,7 @@ test('a misspelled apiVersion is marked itself', async () => {
 
 test('any half-typed text gives positions inside it', async () => {
   const piece = fc.constantFrom(...'\n|\r\n|  |- |: |{|}|[|]|"|*a|---|name|,|\t'.split('|'));
-  const property = fc.asyncProperty(fc.array(piece), fc.nat(POD.length), async (pieces, at) => {
+  const property = fc.property(fc.array(piece), fc.nat(POD.length), async (pieces, at) => {
     const text = POD.slice(0, at) + pieces.join('') + POD.slice(at);
     for (const { from, to } of await findProblemsAtCause(text, source))
       expect(from <= to && to <= text.length).toBe(true);

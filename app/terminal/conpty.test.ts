@@ -96,5 +96,5 @@ it('frees the thread of a shell that ended by itself', () => {
 });
 
 it("has the node-pty whose windowsPtyAgent.js the fake's private fields follow", () => {
-  expect(readFileSync('package.json', 'utf8')).toContain('"@lydell/node-pty": "1.2.0-beta.15"');
+  expect(readFileSync('package.json', 'utf8')).toContain('"@lydell/node-pty": "1.2.0-beta.19"');
 });

@@ -67,7 +67,7 @@ const violations = (pairs) => {
     execFileSync(
       process.execPath,
       [
-        path.join(root, 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs'),
+        path.join(root, 'node_modules/dependency-cruiser/bin/dependency-cruiser.mjs'),
         'app',
         'renderer',
         '--config',

@@ -10,7 +10,11 @@ it('runs the files for Node first, and those of each environment in the usual or
     'app/sim/assembly/sim-cluster.test.ts': 3,
   };
   const project = { name: '', config: { sequence: { groupOrder: 0 } } };
-  const cache = { getFileTestResults: (key) => ({ duration: seconds[key.slice(1)] }) };
+  const cache = {
+    getTestSpecificationResult: ({ moduleId }) => ({
+      duration: seconds[path.relative('.', moduleId).replaceAll(path.sep, '/')],
+    }),
+  };
   const sequencer = new ByEnvironment({ config: { root: process.cwd() }, cache });
   const sorted = await sequencer.sort(Object.keys(seconds).map((file) => ({ project, moduleId: path.resolve(file) })));
   expect(sorted.map(({ moduleId }) => path.basename(moduleId))).toEqual([

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { bootstrap, ensureProcesses } from './bootstrap.mjs';
-import { fastRuntime } from './setup/fast-runtime.mjs';
+import { testNode } from './setup/test-node.mjs';
 import { root } from './paths.mjs';
 import { proofCacheSettings } from './suites/proof-program.mjs';
 
@@ -16,13 +16,10 @@ const V8_FLAGS = [...GC_FLAGS, '--no-flush-bytecode'];
 const args = process.argv.slice(2);
 const isSimulated =
   ['check', 'record', 'grade', 'mutate'].includes(args[0]) && !args.some((arg) => arg.startsWith('--kind'));
-const { executable, env } = isSimulated ? fastRuntime() : { executable: process.execPath, env: process.env };
 const cacheSettings = args[0] === 'check' && isSimulated ? await proofCacheSettings() : {};
-// Solutions start `lab` thousands of times. This Node.js needs a third as long to start as Electron's or conda-forge's.
-const labRuntime = { ORRERY_LAB_NODE: process.execPath };
-const child = spawn(executable, [...V8_FLAGS, path.join(root, 'out/hosts/labs-tool.mjs'), ...args], {
+const child = spawn(testNode, [...V8_FLAGS, path.join(root, 'out/hosts/labs-tool.mjs'), ...args], {
   cwd: root,
   stdio: 'inherit',
-  env: { ...env, ...cacheSettings, ...labRuntime, ORRERY_ROOT: root },
+  env: { ...process.env, ...cacheSettings, ORRERY_ROOT: root },
 });
 child.on('exit', (code) => process.exit(code ?? 1));

@@ -21,7 +21,7 @@ import { audit } from './audit.mjs';
 import { bootstrap, ensureApp, ensureHeadlessBundle, ensureRuntime } from './bootstrap.mjs';
 import { runEndToEnd } from './e2e.mjs';
 import { ensureFluxClient } from './setup/flux-client.mjs';
-import { ensureShippedNode } from './setup/shipped-node.mjs';
+import { testNode } from './setup/test-node.mjs';
 import { bookBuilds } from './suites/book.mjs';
 import { labProofs } from './suites/chapters.mjs';
 import { chromiumSmoke, installChromium } from './suites/chromium.mjs';
@@ -101,10 +101,10 @@ const LONG = [
   inRealTime('api-conformance', () => transcripts(['api/'], cache)),
   inRealTime('conformance', () => transcripts(['workloads/', 'runtime/'], cache)),
   UNIT,
-  { name: 'host', run: () => hostTests(node, { isLanding }) },
+  { name: 'host', run: () => hostTests({ isLanding }) },
   inRealTime('e2e', () => windowTests(FROZEN, cache, isLanding ? { tag: '@landing' } : {})),
   inRealTime('packaged', packagedApp),
-  inRealTime('chromium', () => chromiumSmoke(node || process.execPath)),
+  inRealTime('chromium', () => chromiumSmoke(testNode)),
   inRealTime('firefox', bookInFirefox),
   // Proofs have no limits in real time, so they can do with what the other suites leave of the cores.
   { ...proofs('chapters'), lane: 'proofs', after: ['unit', 'host'] },
@@ -165,9 +165,6 @@ if (suites.some(({ name }) => name === 'e2e')) await installDesktop('laptop');
 if (run === 'full' && suites.some(({ name }) => name === 'e2e')) await installDesktop('orca');
 if (run === 'full' && suites.some(({ name }) => name === 'host'))
   process.env['ORRERY_FLUX'] ??= await ensureFluxClient();
-const needsShippedNode = suites.some(({ name }) => ['host', 'chromium'].includes(name));
-const node = process.env['ORRERY_NODE'] ?? (needsShippedNode ? await ensureShippedNode() : undefined);
-if (node) console.log(`Host tests run on ${node}.`);
 const cache = new TestCache(cacheFolder, await inputsReader(), !values['no-cache']);
 // Only a file that was saved meanwhile is built again. The cache must describe what is tested.
 await build();

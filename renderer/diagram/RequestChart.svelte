@@ -45,7 +45,7 @@
     <path class="axis" d="M0 {AXIS + 0.5}H{width}" />
     {#each bars as bar (bar.at)}
       {#each bar.answered as { version, start, share } (version)}
-        {@const color = colorOf(version)}
+        {const color = $derived(colorOf(version))}
         <rect
           class="answered"
           data-owner={typeof color === 'number' ? color : undefined}

@@ -226,8 +226,7 @@
   <!-- The whole view is one tab stop; the arrow keys move between its buttons. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div
-    class="viewport"
-    class:pannable={isCutOff()}
+    class={['viewport', { pannable: isCutOff() }]}
     bind:this={element}
     role="group"
     aria-label="{label}. Use the arrow keys to move."
@@ -237,8 +236,7 @@
     {onfocusout}
   >
     <div
-      class="content"
-      class:manual={isManual}
+      class={['content', { manual: isManual }]}
       style:width="{width}px"
       style:height="{height}px"
       style:transform="translate({Math.round(transform.x)}px, {Math.round(transform.y)}px) scale({transform.k})"

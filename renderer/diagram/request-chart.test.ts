@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chartBars, chartMarks } from './request-chart.ts';
 
@@ -21,7 +21,7 @@ test('a request stands for skipped time, and time without visitors stays empty',
   expect(chartBars({ ...MINUTE, requests }, 600).map(({ at }) => at)).toEqual([0, 500, 1_000, 9_000]);
 });
 
-test('labels stay inside the chart and apart, and the latest command has one', () => {
+test('labels stay inside the chart and apart, and the latest command has one', async () => {
   const mark = fc.record({
     at: fc.nat(60_000),
     kind: fc.constantFrom('command', 'event'),
@@ -35,5 +35,5 @@ test('labels stay inside the chart and apart, and the latest command has one', (
     const latest = placed.findLast(({ kind }) => kind === 'command');
     expect(Boolean(latest?.text)).toBe(Boolean(latest));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

@@ -37,7 +37,13 @@
     </label>
     <label>Theme <select bind:value={theme}><option>light</option><option>dark</option></select></label>
     {#each OVERLAYS as { id, label } (id)}<label>
-        <input type="checkbox" value={id} bind:group={added} /> Add {label}
+        <input
+          type="checkbox"
+          bind:checked={
+            () => added.includes(id), (isOn) => (added = isOn ? [...added, id] : added.filter((one) => one !== id))
+          }
+        />
+        Add {label}
       </label>{/each}
   </header>
   {#each scenes as { name, map } (name)}

@@ -97,7 +97,7 @@
   {#if app.ready}<ExamHeader {exams} atHome={workspaces.atHome} />{/if}
   <div class="beside">
     <div class="body">
-      <div class="body" class:covered={isReading} inert={isReading}>
+      <div class={['body', { covered: isReading }]} inert={isReading}>
         {#if screen.name === 'host-failed'}
           <Trouble title="The simulator keeps stopping" choices={afterGivingUp}>
             Its process ended several times in a row.

@@ -26,8 +26,8 @@
 
 <div class="notices" aria-live="polite" bind:offsetHeight={height}>
   {#each notices.shown as notice (notice.id)}
-    {@const Icon = ICONS[notice.severity]}
-    <section class={notice.severity} class:above-backdrop={!notice.actions} aria-label={notice.title}>
+    {const Icon = $derived(ICONS[notice.severity])}
+    <section class={[notice.severity, { 'above-backdrop': !notice.actions }]} aria-label={notice.title}>
       <Icon size={15} color="var(--tone)" />
       <p>
         <strong>{notice.title}</strong>

@@ -156,7 +156,7 @@
 
 <svelte:window onresize={() => sidePane?.resize(lessonPercent(innerWidth, sizes))} />
 
-<div class="panes" class:has-rail={isFolded && !maximized} bind:this={root}>
+<div class={['panes', { 'has-rail': isFolded && !maximized }]} bind:this={root}>
   {#if !hasTask && !maximized && (isFolded || !details)}
     <FoldSwitch {isFolded} ontoggle={() => remember('introduction', isFolded ? [] : [0])} />
   {/if}

@@ -54,7 +54,7 @@
 
 <svelte:head><title>{workspace ? `${workspace.title} – Orrery` : 'Orrery'}</title></svelte:head>
 
-<header class:has-panes={hasPanes}>
+<header class={{ 'has-panes': hasPanes }}>
   <div class="place">
     {#if app.workspaces.atHome && screen !== 'reader'}
       <span class="brand"><Logo />Orrery</span>
@@ -103,8 +103,7 @@
     />{/if}
   <button
     type="button"
-    class="ui-trigger palette"
-    class:outlined={!hasPanes}
+    class={['ui-trigger palette', { outlined: !hasPanes }]}
     title="Commands ({keyCaps(PALETTE_SHORTCUT, isMac()).join('+')})"
     aria-label="Commands"
     onclick={() => commands.run('palette')}

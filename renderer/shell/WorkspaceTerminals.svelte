@@ -34,7 +34,7 @@
   {#key workspaces.current?.id}<TypeAhead isLive={workspaces.isLive} canRunShell={workspaces.canRunShell} />{/key}
 {/if}
 {#if workspaces.current && canStart}
-  <div class:starting={!workspaces.isLive} inert={!workspaces.isLive}>
+  <div class={{ starting: !workspaces.isLive }} inert={!workspaces.isLive}>
     <Terminals
       {app}
       {editor}

@@ -24,7 +24,7 @@
     <span class="icon">{@render icon()}</span>
     <span class="text">
       {title}
-      {#if description}<small class:invitation={isInvitation}><Prose text={description} /></small>{/if}
+      {#if description}<small class={{ invitation: isInvitation }}><Prose text={description} /></small>{/if}
     </span>
     {#if detail}<small class="detail">{@render detail()}</small>{/if}
   </button>

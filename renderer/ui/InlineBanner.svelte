@@ -5,7 +5,7 @@
   let { warning = false, children, actions }: { warning?: boolean; children: Snippet; actions?: Snippet } = $props();
 </script>
 
-<div class="banner" class:warning>
+<div class={['banner', { warning }]}>
   <p role={warning ? 'alert' : 'status'}>{@render children()}</p>
   {@render actions?.()}
 </div>

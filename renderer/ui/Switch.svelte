@@ -9,7 +9,7 @@
   aria-checked={on}
   aria-label={label}
   title={label}
-  class:on
+  class={{ on }}
   onclick={() => onchange(!on)}
 >
   <span class="knob"></span>

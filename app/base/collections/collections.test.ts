@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Fifo } from './fifo.ts';
 import { remembered } from './remembered.ts';
 import { SortedKeys } from './sorted-keys.ts';
 
-test('what went in first comes out first, however long the queue became', () => {
-  fc.assert(
+test('what went in first comes out first, however long the queue became', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: -60, max: 90 }), { maxLength: 30 }), (steps) => {
       const [fifo, plain] = [new Fifo<number>(), [] as number[]];
       let next = 0;

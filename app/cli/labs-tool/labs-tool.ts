@@ -127,7 +127,7 @@ const labs = path.join(root, 'labs');
 const tools = {
   tools: path.join(root, '.cache/tools'),
   labCommand: path.join(import.meta.dirname, 'lab.mjs'),
-  runtime: process.env['ORRERY_LAB_NODE'] ?? process.execPath,
+  runtime: process.execPath,
 };
 const total = { passed: 0, failed: 0, cached: 0 };
 

@@ -39,7 +39,7 @@ export const { ${names.join(', ')} } = all;`;
     urls: { [provided.name]: PACKAGE_URL },
     sources: { [PACKAGE_URL]: source },
   };
-  // Node.js 20 has only the hooks that need a thread.
+  // The fallback Electron has only the hooks that need a thread.
   const { registerHooks } = Module as { registerHooks?: (hooks: object) => void };
   if (registerHooks) return registerHooks(hooksFor(modules, readOwnSource));
   const hooks = `export const { resolve, load } = (${hooksFor.toString()})(${JSON.stringify(modules)}, ${readOwnSource.toString()});`;

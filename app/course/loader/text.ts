@@ -187,7 +187,8 @@ const withRoute = (node: RootContent): RootContent =>
 
 export function htmlOf(children: readonly RootContent[]): string {
   const root = { type: 'root', children: children.map(withRoute).map((child) => withParts(child)) } as Nodes;
-  return toHtml(toHast(withMachines(root)));
+  // withParts has left only https and `reference:`, which the library would remove.
+  return toHtml(toHast(withMachines(root), { allowDangerousProtocol: true }));
 }
 
 /** Gives `data-machine` to each command block, and to inline code that is marked or is a node's command. */

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { playedIncidents, scores, stepIds } from '../drills.ts';
 import { builtInChapters } from '../loader/testing.ts';
@@ -157,10 +157,10 @@ function expectImportToLoseNothing(own: string, exported: string) {
   }
 }
 
-test('an import keeps every tick, answer, point, name and finish, and importing again changes nothing', () => {
+test('an import keeps every tick, answer, point, name and finish, and importing again changes nothing', async () => {
   expect(released.length).toBeGreaterThanOrEqual(16);
   const anyProgress = fc.oneof(fc.constantFrom(...released), partway(1), partway(2));
-  fc.assert(fc.property(anyProgress, anyProgress, expectImportToLoseNothing), { numRuns: 80 });
+  await fc.assert(fc.property(anyProgress, anyProgress, expectImportToLoseNothing), { numRuns: 80 });
 });
 
 test('incidents inherited from a finished on-call do not replace five steps, and the sixth stays open', () => {

@@ -1,5 +1,6 @@
 // What the learner remembers of each skill, as FSRS models it, derived from the evidence.
-import { fsrs, Rating, type FSRSState, type Grade } from 'ts-fsrs';
+import { Rating, type FSRSState, type Grade } from 'ts-fsrs';
+import { FSRS6_DEFAULT_WEIGHTS, FSRS6_MODEL_BOUNDS, FSRS6Algorithm } from 'ts-fsrs/models/fsrs-6';
 import { SUPPORT_LEVELS, type SkillState, type Support } from '../../contracts/practice/index.ts';
 import type { CourseSkill } from './course-skills.ts';
 import type { Evidence } from './evidence.ts';
@@ -32,13 +33,16 @@ export type Cards = ReadonlyMap<string, Card>;
 /** Credit from other skills does not put a skill off for longer either. */
 const LONGEST_INTERVAL_DAYS = 60;
 const SOLID_STABILITY_DAYS = 7;
-/** A skill is due when the chance of recalling it is 0.9. */
+/** A skill is due when the chance of recalling it has fallen to this. */
+const DUE_RECALL = 0.9;
 const FADING_RECALL = 0.85;
 const FADING_AFTER_DAYS = 7;
 /** Travel moves the date by up to two days. Evidence from further ahead was dated by another clock. */
 const TRAVEL_DAYS = 2;
 
-const model = fsrs({ maximum_interval: LONGEST_INTERVAL_DAYS, enable_fuzz: false });
+const COUNTS_SAME_DAY_REVIEWS = true;
+// Version 7 would move the due dates of stored evidence.
+const model = new FSRS6Algorithm([...FSRS6_DEFAULT_WEIGHTS], COUNTS_SAME_DAY_REVIEWS, FSRS6_MODEL_BOUNDS);
 
 const isRep = ({ round }: Evidence): boolean => round !== undefined;
 const isUnaided = ({ result, support = 'goal', source }: Evidence): boolean =>
@@ -152,7 +156,7 @@ export function dueDay({ memory, day, ownDay, repDay, missDay, misses }: Card, t
   if (day > today + TRAVEL_DAYS) return today;
   if (misses > 0 && repDay !== undefined) return Math.min(repDay, day) + 1;
   if (missDay !== undefined) return missDay + 1;
-  return Math.min(day + model.next_interval(memory.stability, 0), ownDay + LONGEST_INTERVAL_DAYS);
+  return Math.min(day + model.next_interval(memory.stability, DUE_RECALL), ownDay + LONGEST_INTERVAL_DAYS);
 }
 
 export function stateOf(card: Card | undefined, today: number): SkillState {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LAYER_NAMES, MAP_SIDES } from '../../contracts/lab/view.ts';
 import { isInside } from '../diagram/testing.ts';
@@ -41,17 +41,17 @@ const situations = fc
     return { cluster, storage, traffic: trafficTo(cluster), ...view };
   });
 
-it('is legible, and keeps each Pod in its node', () => {
+it('is legible, and keeps each Pod in its node', async () => {
   const property = fc.property(situations, ({ cluster, ...view }) => {
     const scene = sceneOf(cluster, view);
     expect(legibilityProblems(scene)).toEqual([]);
     for (const { name, node } of cluster.pods.filter((one) => one.node))
       expect(isInside(itemIn(scene, `pod/default/${name}`)!.box, itemIn(scene, `frame/node/${node}`)!.box)).toBe(true);
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
-it('gives a word to each fault that Why has found, under any overlay', () => {
+it('gives a word to each fault that Why has found, under any overlay', async () => {
   const property = fc.property(situations, ({ cluster, ...view }) => {
     const wanted = cluster.wanted!.map((one) => ({ ...one, state: 'gap' as const }));
     const pods = cluster.pods.map(({ namespace, name }) => ({ kind: 'Pod', namespace, name }));
@@ -62,7 +62,7 @@ it('gives a word to each fault that Why has found, under any overlay', () => {
     const traffic = { ...view.traffic, map: { ...view.traffic.map!, services } };
     expect(legibilityProblems(sceneOf({ ...cluster, wanted }, { ...view, traffic, marks }))).toEqual([]);
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
 it('notices a failure without its word, and an item on another', () => {
@@ -75,7 +75,7 @@ it('notices a failure without its word, and an item on another', () => {
   ]);
 });
 
-it('moves no node or Pod for an overlay', () => {
+it('moves no node or Pod for an overlay', async () => {
   const property = fc.property(situations, ({ cluster, ...view }) => {
     const [plain, marked] = [[], view.overlays].map((overlays) =>
       sceneOf(cluster, { ...view, overlays })
@@ -84,10 +84,10 @@ it('moves no node or Pod for an overlay', () => {
     );
     expect(marked).toEqual(plain);
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
-it('stays legible while any Pods come, terminate and go', () => {
+it('stays legible while any Pods come, terminate and go', async () => {
   const moment = fc.array(fc.constantFrom('gone', 'Running', 'Terminating'), { maxLength: 40, size: 'max' });
   const property = fc.property(
     fc.array(moment, { maxLength: 5 }),
@@ -105,10 +105,10 @@ it('stays legible while any Pods come, terminate and go', () => {
       }
     },
   );
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
-it('keeps a Pod in its place while others come and go', () => {
+it('keeps a Pod in its place while others come and go', async () => {
   const all = [
     ...Array.from({ length: 4 }, (_, index) => replica('web', index, 1 + (index % 2))),
     ...[0, 1].map((index) => replica('agent', index, 0, { node: 'control-plane' })),
@@ -119,5 +119,5 @@ it('keeps a Pod in its place while others come and go', () => {
     for (const [index, now] of places.slice(1).entries())
       for (const [id, box] of places[index]!) if (now.has(id)) expect(now.get(id)).toEqual(box);
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MAP_SIDES } from '../../contracts/lab/view.ts';
 import { center, type Point } from '../diagram/geometry.ts';
@@ -36,7 +36,7 @@ it('puts the switch of a small kube-proxy on the side where its name is not', ()
   expect(at.y).toBe(box.y + center(figure!).y);
 });
 
-it('covers no word with a switch, at any size', () => {
+it('covers no word with a switch, at any size', async () => {
   const views = fc.record({
     size: fc.record({ width: fc.integer({ min: 400, max: 1400 }), height: fc.integer({ min: 160, max: 600 }) }),
     workers: fc.integer({ min: 1, max: 4 }),
@@ -49,5 +49,5 @@ it('covers no word with a switch, at any size', () => {
     expect(switches.length).toBeGreaterThanOrEqual(3);
     expect(switches.flatMap(({ item, at }) => wordsUnder(at, scene.items).map((word) => [item, word]))).toEqual([]);
   });
-  fc.assert(property, { seed: 54, numRuns: 40 });
+  await fc.assert(property, { seed: 54, numRuns: 40 });
 });

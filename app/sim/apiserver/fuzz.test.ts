@@ -1,6 +1,6 @@
 // Random patches, selectors, paths and bodies: never an internal error, and never a changed object after a refusal. The same
 // each time; FUZZ_RUNS=5000 for others.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TransportRequest } from '../machinery/transport.ts';
 import { StatusError } from '../machinery/status.ts';
@@ -120,7 +120,7 @@ describe('whatever is sent', () => {
     ['applied objects', 'application/apply-patch+yaml', object],
   ] as const)('%s', async (_, contentType, patches) => {
     await fc.assert(
-      fc.asyncProperty(target, patches as fc.Arbitrary<unknown>, fc.boolean(), async (path, body, dry) => {
+      fc.property(target, patches as fc.Arbitrary<unknown>, fc.boolean(), async (path, body, dry) => {
         const before = await stored(path);
         const query = {
           ...(dry ? { dryRun: 'All' } : {}),
@@ -144,7 +144,7 @@ describe('whatever is sent', () => {
       'events',
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         place,
         object,
         fc.constantFrom(...['Strict', 'Warn', 'Ignore']),
@@ -160,7 +160,7 @@ describe('whatever is sent', () => {
       RUNS,
     );
     await fc.assert(
-      fc.asyncProperty(target, object, async (path, body) => {
+      fc.property(target, object, async (path, body) => {
         const before = await stored(path);
         const refusal = await attempt({ method: 'PUT', path, body, query: { dryRun: 'All' } });
         expect(await stored(path)).toBe(before);
@@ -196,7 +196,7 @@ describe('whatever is sent', () => {
         .map((parts) => parts.join('')),
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         text,
         text,
         fc.oneof(fc.constant(''), fc.string()),
@@ -249,7 +249,7 @@ describe('whatever is sent', () => {
     );
     const method = fc.constantFrom('GET', 'POST', 'PUT', 'PATCH') as fc.Arbitrary<'GET' | 'POST' | 'PUT' | 'PATCH'>;
     await fc.assert(
-      fc.asyncProperty(method, fc.array(part, { maxLength: 7 }), async (verb, parts) => {
+      fc.property(method, fc.array(part, { maxLength: 7 }), async (verb, parts) => {
         const path = `/${parts.join('/')}`;
         if (/\/(watch|log|exec|attach|portforward|proxy)(\/|$)/.test(path)) return;
         await attempt({ method: verb, path, ...(verb === 'GET' ? {} : { body: {}, query: { dryRun: 'All' } }) });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { deepFreeze } from '../machinery/objects.ts';
 import { applyJsonPatch, JsonPatchError, type JsonPatchOperation } from '../machinery/patch/json-patch.ts';
@@ -49,7 +49,7 @@ const fields = fc.dictionary(key, value, { maxKeys: 3 });
 const patch = fc.record({ spec: fields, metadata: fields }).map((sent): unknown => JSON.parse(JSON.stringify(sent)));
 
 /** Every input gives a result or a deliberate refusal. */
-function fuzz<T>(inputs: fc.Arbitrary<T>, parse: (input: T) => unknown): void {
+async function fuzz<T>(inputs: fc.Arbitrary<T>, parse: (input: T) => unknown): Promise<void> {
   let accepted = 0;
   const property = fc.property(inputs, (input) => {
     try {
@@ -59,12 +59,12 @@ function fuzz<T>(inputs: fc.Arbitrary<T>, parse: (input: T) => unknown): void {
       if (![StatusError, JsonPatchError, UnreadableBody].some((type) => error instanceof type)) throw error;
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 3_000 });
+  await fc.assert(property, { seed: 1, numRuns: 3_000 });
   expect(accepted).toBeGreaterThan(100);
   expect(Object.keys(Object.prototype)).toEqual([]);
 }
 
-it('JSON patches', () => {
+it('JSON patches', async () => {
   const path = fc.array(key, { maxLength: 3 }).map((keys) => ['', ...keys].join('/'));
   const operation = fc.record({
     op: fc.constantFrom('add', 'remove', 'replace', 'move', 'copy', 'test'),
@@ -73,7 +73,7 @@ it('JSON patches', () => {
     value,
   });
   const operations = fc.array(fc.option(operation), { minLength: 1, maxLength: 3 });
-  fuzz(operations, (sent) => applyJsonPatch(POD, sent as JsonPatchOperation[]));
+  await fuzz(operations, (sent) => applyJsonPatch(POD, sent as JsonPatchOperation[]));
 });
 
 it('merge patches', () => fuzz(patch, (sent) => applyMergePatch(POD, sent)));
@@ -81,16 +81,16 @@ it('merge patches', () => fuzz(patch, (sent) => applyMergePatch(POD, sent)));
 it('strategic merge patches', () =>
   fuzz(patch, (sent) => applyStrategicMergePatch(POD, sent, schemas, 'io.k8s.api.core.v1.Pod')));
 
-it('protobuf', () => {
+it('protobuf', async () => {
   const whole = encodeProtobuf(POD);
-  fuzz(fc.array(fc.tuple(fc.nat(whole.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 }), (edits) => {
+  await fuzz(fc.array(fc.tuple(fc.nat(whole.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 }), (edits) => {
     const bytes = Buffer.from(whole);
     for (const [at, byte] of edits) bytes[at] = byte;
     return decodeProtobuf(bytes, schemas);
   });
 });
 
-it('YAML', () => {
+it('YAML', async () => {
   const token = fc.constantFrom(
     'a',
     ': ',
@@ -109,5 +109,5 @@ it('YAML', () => {
     '? ',
     '"',
   );
-  fuzz(fc.array(token), (tokens) => parseYamlBody(Buffer.from(tokens.join(''))));
+  await fuzz(fc.array(token), (tokens) => parseYamlBody(Buffer.from(tokens.join(''))));
 });

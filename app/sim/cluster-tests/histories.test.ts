@@ -1,6 +1,6 @@
 // As controllers/histories.test.ts, but of the whole cluster: any part or machine goes off at any moment, the provider
 // refuses, the app is closed and opened. HISTORIES=1000 runs that many; a failing history is shrunk to the shortest one.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { deployments, endpointSlices, jobs, nodes, pods, services, statefulSets } from '../client/resource-types.ts';
 import { StatusError } from '../machinery/status.ts';
@@ -198,7 +198,7 @@ it(
   'settles as it was wished for last, whatever went off and on',
   { timeout: 300_000 + HISTORIES * 5_000 },
   async () => {
-    await fc.assert(fc.asyncProperty(fc.array(steps, { maxLength: 12, size: 'max' }), play), {
+    await fc.assert(fc.property(fc.array(steps, { maxLength: 12, size: 'max' }), play), {
       examples: FOUND.map((history): [Step[]] => [history]),
       numRuns: FOUND.length + HISTORIES,
       seed: Number(process.env['SEED'] ?? 1),

@@ -1,7 +1,7 @@
 // Whatever the order of events, and wherever loops or the API server are stopped and restarted: the cluster settles in the
 // state that was wished for last. HISTORIES=10000 runs that many, in some minutes; a failing history is
 // shrunk to the shortest one.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Job, Pod, ReplicaSet, Stored } from '../../contracts/k8s/index.ts';
 import type { ResourceType } from '../client/api-client.ts';
@@ -285,7 +285,7 @@ describe('any history', () => {
   it.each(Object.entries(KINDS))('of a %s settles', { timeout: 120_000 + HISTORIES * 5_000 }, async (_, kind) => {
     const numRuns = Math.max(1, Math.round(HISTORIES / Object.keys(KINDS).length));
     await fc.assert(
-      fc.asyncProperty(fc.array(actions, { maxLength: 8 }), (sequence) => play(kind, sequence)),
+      fc.property(fc.array(actions, { maxLength: 8 }), (sequence) => play(kind, sequence)),
       { numRuns, seed: Number(process.env['SEED'] ?? 1), endOnFailure: false },
     );
   });

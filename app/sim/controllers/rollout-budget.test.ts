@@ -1,6 +1,6 @@
 // While a workload rolls, scales, is interrupted and goes on: never more Pods than it may have, never fewer available ones
 // than it must keep, and in the end what was wished for last. HISTORIES=1000 plays that many; a failing one is shrunk.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 import type { ResourceType } from '../client/api-client.ts';
@@ -228,7 +228,7 @@ it.each(Object.keys(KINDS))(
   '%s: stays within its budget and settles',
   async (kind) => {
     await fc.assert(
-      fc.asyncProperty(KINDS[kind]!, fc.array(actions, { maxLength: 10 }), (workload, sequence) =>
+      fc.property(KINDS[kind]!, fc.array(actions, { maxLength: 10 }), (workload, sequence) =>
         new History(workload).play(sequence),
       ),
       {

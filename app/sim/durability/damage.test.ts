@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { RealClock } from '../../base/clock/index.ts';
 import { setLimits } from '../../base/limits/index.ts';
@@ -152,7 +152,7 @@ it('bounds history and snapshots by size', async () => {
 it('fuzz: any damage opens, invents nothing and loses nothing silently', async () => {
   const whole = readFileSync(log);
   const edit = fc.tuple(fc.nat(whole.length), fc.nat(60), fc.uint8Array({ maxLength: 20 }));
-  const property = fc.asyncProperty(fc.array(edit, { minLength: 1, maxLength: 3 }), async (edits) => {
+  const property = fc.property(fc.array(edit, { minLength: 1, maxLength: 3 }), async (edits) => {
     const copy = mkdtempSync(path.join(root, 'copy-'));
     cpSync(folder, copy, { recursive: true });
     const bytes = [...whole];

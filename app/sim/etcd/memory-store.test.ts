@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MemoryStore } from './memory-store.ts';
 import { CompactedError, prefixEnd, type Op, type Value } from './store.ts';
@@ -77,9 +77,9 @@ describe('MemoryStore', () => {
     );
   });
 
-  it('agrees with a list of snapshots under any sequence of writes (property)', () => {
+  it('agrees with a list of snapshots under any sequence of writes (property)', async () => {
     const operation = fc.record({ key: fc.constantFrom('a', 'b', 'c/1', 'c/2', 'd'), remove: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.array(operation, { minLength: 1, maxLength: 3 }), { maxLength: 40 }), (transactions) => {
         const store = new MemoryStore();
         const model = new Map<string, string>();

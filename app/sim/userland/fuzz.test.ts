@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TestContainer } from '../container-runtime/engine/testing.ts';
 
@@ -45,7 +45,7 @@ it.each([
 ])(
   '%s neither hangs nor crashes on damaged programs',
   async (command, programs) => {
-    const property = fc.asyncProperty(mutationsOf(programs), async (program) => {
+    const property = fc.property(mutationsOf(programs), async (program) => {
       const box = new TestContainer('debian');
       try {
         const { err } = await box.exec([...command.split(' '), program], { input: 'aa b\nc\n', advanceMs: 10 });

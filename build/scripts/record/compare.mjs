@@ -27,7 +27,7 @@ async function apiDifferences(folder) {
     if (!existsSync(itemsFile)) throw new Error(`The comparison did not finish. ${log} says why.`);
     /** @type {[string, string[]][]} */
     const items = Object.entries(readJson(itemsFile));
-    /** @type {import('vitest/reporters').JsonTestResults} */
+    /** @type {import('vitest/node').JsonTestResults} */
     const { testResults } = readJson(testsFile);
     const failed = testResults
       .filter(({ name, status }) => status === 'failed' && path.basename(name) !== 'facts.test.ts')

@@ -11,7 +11,7 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const [programs, count = 200, seed = 3] = process.argv.slice(2);
 const [SERVER, ETCD, PODS] = ['https://127.0.0.1:26443', 'http://127.0.0.1:22379', '/api/v1/namespaces/default/pods'];

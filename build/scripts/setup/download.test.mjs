@@ -4,13 +4,11 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { download } from './download.mjs';
 
 it('goes through the proxy of the environment, unless no_proxy names the host', async () => {
-  const tunnels = [];
-  const server = createServer((_, response) => response.end('kubectl')).listen(0, '127.0.0.1');
-  server.on('connect', (request, socket) => {
-    tunnels.push(request.url);
-    socket.write('HTTP/1.1 200 OK\r\n\r\n');
-    server.emit('connection', socket);
-  });
+  const targets = [];
+  const server = createServer((request, response) => {
+    targets.push(request.url);
+    response.end('kubectl');
+  }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => {
     server.close();
@@ -21,6 +19,7 @@ it('goes through the proxy of the environment, unless no_proxy names the host', 
   for (const excluded of ['', '127.0.0.1']) {
     vi.stubEnv('no_proxy', excluded);
     expect(String(await download(`http://${host}/file`, 'file'))).toBe('kubectl');
-    expect(tunnels).toEqual([host]);
   }
+  // Only a proxy is asked for a whole URL.
+  expect(targets).toEqual([`http://${host}/file`, '/file']);
 });

@@ -22,14 +22,11 @@ export function networkEnvironment(environment) {
 /** The same for undici in this process, because Node.js reads its variables only at the start. */
 export function agentOptions() {
   const { NODE_EXTRA_CA_CERTS: file, NODE_USE_SYSTEM_CA, ...proxy } = networkEnvironment(process.env);
-  // Node.js 20 cannot read the system's certificates.
-  const { getCACertificates } = /** @type {{ getCACertificates?: (store: string) => string[] }} */ (tls);
   const added = [
-    ...((NODE_USE_SYSTEM_CA === '1' && getCACertificates?.('system')) || []),
+    ...(NODE_USE_SYSTEM_CA === '1' ? tls.getCACertificates('system') : []),
     ...(file && existsSync(file) ? [readFileSync(file, 'utf8')] : []),
   ];
-  const usual = getCACertificates?.('default') ?? tls.rootCertificates;
-  const trust = added.length > 0 ? { ca: [...usual, ...added] } : {};
+  const trust = added.length > 0 ? { ca: [...tls.getCACertificates('default'), ...added] } : {};
   return {
     httpsProxy: proxy['https_proxy'] ?? proxy['HTTPS_PROXY'],
     noProxy: proxy['no_proxy'] ?? proxy['NO_PROXY'],

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../paths.mjs';
-import { fastRuntime } from '../setup/fast-runtime.mjs';
+import { testNode } from '../setup/test-node.mjs';
 import { digestOf, digestOfFiles, prune, testCacheFolder } from './test-cache.mjs';
 import { systemDigest } from './test-inputs.mjs';
 
@@ -36,8 +36,7 @@ export function proofProgramDigest(checkout) {
 /** The variables by which the labs tool finds its cache. @returns {Promise<Record<string, string>>} */
 export async function proofCacheSettings() {
   const program = proofProgramDigest(root);
-  const { executable, env } = fastRuntime();
-  const runtime = execFileSync(executable, ['--version'], { env, encoding: 'utf8' });
+  const runtime = execFileSync(testNode, ['--version'], { encoding: 'utf8' });
   const folder = await testCacheFolder();
   prune(folder);
   return { ORRERY_TEST_CACHE: folder, ORRERY_PROOF_PROGRAM: digestOf([program, runtime, systemDigest()]) };

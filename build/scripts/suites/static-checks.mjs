@@ -1,6 +1,5 @@
 import { olderFiles } from '../../checks/older-files.mjs';
 import { capture } from '../run.mjs';
-import { fastRuntime } from '../setup/fast-runtime.mjs';
 import { lowPriority } from './priority.mjs';
 import { isCode } from './test-inputs.mjs';
 
@@ -21,8 +20,8 @@ const MEMORY_FLAGS = [
 
 /** Tools run by their JavaScript entry: Node refuses to spawn Windows' .cmd shims.
  * @param {string[]} args @returns {Promise<Result>} */
-async function runTool(args, { executable, env } = { executable: process.execPath, env: process.env }) {
-  const { code, output } = await capture(...lowPriority(executable, [...MEMORY_FLAGS, ...args]), { env });
+async function runTool(args) {
+  const { code, output } = await capture(...lowPriority(process.execPath, [...MEMORY_FLAGS, ...args]));
   return code === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1, output };
 }
 
@@ -53,9 +52,9 @@ const CHECKS = [
     'renderer/tsconfig.svelte.json',
     '--fail-on-warnings',
   ),
-  tool('imports', 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs', 'app', 'renderer'),
+  tool('imports', 'node_modules/dependency-cruiser/bin/dependency-cruiser.mjs', 'app', 'renderer'),
   tool('dead-code', 'node_modules/knip/bin/knip.js', '--no-progress'),
-  { name: 'lint', run: () => runTool(['build/scripts/lint.mjs'], fastRuntime()), lane: 'lint' },
+  { ...tool('lint', 'build/scripts/lint.mjs'), lane: 'lint' },
 ];
 
 /** @param {() => TestCache} openCache @returns {Suite[]} */

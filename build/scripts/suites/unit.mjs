@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { fastRuntime } from '../setup/fast-runtime.mjs';
+import { testNode } from '../setup/test-node.mjs';
 import { cache, root } from '../paths.mjs';
 import { ensureOlderClients } from '../setup/programs.mjs';
 import { capture } from '../run.mjs';
@@ -23,13 +23,13 @@ export const unitTests = () =>
     HOST_TESTS.map((start) => `--exclude=${start.replace(/\/$/, '/**')}`),
   );
 /** Many of them wait for real programs, so they get one worker more than there are cores.
- * @param {string | undefined} node @param {{ isLanding: boolean }} run */
-export function hostTests(node, { isLanding }) {
+ * @param {{ isLanding: boolean }} run */
+export function hostTests({ isLanding }) {
   const leftOut = isLanding ? SLOW_HOST_TESTS.map((file) => `--exclude=${file}`) : [];
-  return runVitest('host', [...HOST_TESTS, ...leftOut, `--maxWorkers=${availableParallelism() + 1}`], node);
+  return runVitest('host', [...HOST_TESTS, ...leftOut, `--maxWorkers=${availableParallelism() + 1}`]);
 }
 
-/** The slowest first. @param {import('vitest/reporters').JsonTestResults} report */
+/** The slowest first. @param {import('vitest/node').JsonTestResults} report */
 function timesOfFiles({ testResults }) {
   return testResults
     .map(({ name, startTime, endTime }) => ({ file: path.relative(root, name), seconds: (endTime - startTime) / 1000 }))
@@ -38,9 +38,9 @@ function timesOfFiles({ testResults }) {
     .join('');
 }
 
-/** @param {string} suite @param {readonly string[]} selection @param {string} [node]
+/** @param {string} suite @param {readonly string[]} selection
  * @returns {Promise<import('./report.mjs').Result>} */
-async function runVitest(suite, selection, node) {
+async function runVitest(suite, selection) {
   await ensureOlderClients();
   if (process.platform === 'linux') {
     // Tests that need one of these skip themselves, and are counted.
@@ -63,10 +63,10 @@ async function runVitest(suite, selection, node) {
     '--reporter=json',
     `--outputFile=${file}`,
   ];
-  const { executable, env } = fastRuntime(node);
-  const { code, output } = await capture(...lowPriority(executable, args), { env: { ...env, ORRERY_FACTS: '1' } });
+  const env = { ...process.env, ORRERY_FACTS: '1' };
+  const { code, output } = await capture(...lowPriority(testNode, args), { env });
   if (!existsSync(file)) return { passed: 0, failed: 1, output };
-  /** @type {import('vitest/reporters').JsonTestResults} */
+  /** @type {import('vitest/node').JsonTestResults} */
   const report = JSON.parse(readFileSync(file, 'utf8'));
   writeFileSync(path.join(cache, `${suite}.log`), timesOfFiles(report));
   /** @param {(status: string) => boolean} isWanted */

@@ -158,7 +158,7 @@
     {:else if hasPassed && following}
       <Button kind="primary" onclick={() => attempt(() => goOn(following.id))}>Next stage</Button>
     {:else if hasPassed && challenge.next}
-      {@const { id } = challenge.next}
+      {const { id } = $derived(challenge.next)}
       <Button kind="primary" onclick={() => onopen(id)}>Continue</Button>
     {:else}
       <Button kind="primary" disabled={!canCheck} onclick={check}>Check</Button>

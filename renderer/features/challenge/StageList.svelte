@@ -14,7 +14,7 @@
   {#each stages as { id, title, isDone }, index (id)}
     <button
       type="button"
-      class:done={isDone}
+      class={{ done: isDone }}
       {title}
       aria-label="Stage {index + 1}: {title}{isDone ? ', passed' : ''}"
       aria-current={id === current ? 'step' : undefined}

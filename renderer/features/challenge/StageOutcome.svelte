@@ -24,7 +24,7 @@
       <Button onclick={oncheck}>Check again</Button>
     </div>
   {:else if outcome}
-    {@const { earlierStage, observed, expected, moment } = outcome}
+    {const { earlierStage, observed, expected, moment } = $derived(outcome)}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be reachable by keyboard) -->
     <div class="box failed" tabindex="0">
       <p>

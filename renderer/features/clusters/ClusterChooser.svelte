@@ -141,8 +141,7 @@
 <div class="chooser">
   <button
     bind:this={button}
-    class="shown {app.cluster.state}"
-    class:doubted={doubt}
+    class={['shown', app.cluster.state, { doubted: doubt }]}
     aria-haspopup="dialog"
     aria-expanded={open}
     title={label}
@@ -160,14 +159,14 @@
         </p>{/if}
       {#if !view}<p class="quiet">Loading…</p>{/if}
       {#each view ? GROUPS : [] as { provider, title } (provider)}
-        {@const entries = view!.entries.filter((entry) => entry.provider === provider)}
+        {const entries = $derived(view!.entries.filter((entry) => entry.provider === provider))}
         <h2>{title}</h2>
         {#if provider === 'kind'}<p class="quiet">
             Optional: the simulated cluster needs neither kind nor Docker. Your files come along to kind; apply your
             manifests and build your images again there.
           </p>{/if}
         {#each entries as entry (entry.id)}
-          <div class="entry" class:viewed={view!.viewed === entry.id}>
+          <div class={['entry', { viewed: view!.viewed === entry.id }]}>
             <i class={entry.state}></i>
             <div class="text">
               <span class="name">{entry.name}</span><span class="quiet">{describe(entry)}</span>{#if entry.warning}<span
@@ -200,8 +199,8 @@
                 Stop
               </Button>{/if}
             {#if entry.can.includes('delete')}
-              {@const isSure = sure === entry.id}
-              {@const label = isSure ? 'Confirm delete' : 'Delete'}
+              {const isSure = $derived(sure === entry.id)}
+              {const label = $derived(isSure ? 'Confirm delete' : 'Delete')}
               <Button
                 kind={isSure ? 'danger' : 'quiet'}
                 disabled={busy !== undefined}

@@ -73,7 +73,7 @@
   );
 </script>
 
-<div class="bar" class:waiting={isWaitedFor}>
+<div class={['bar', { waiting: isWaitedFor }]}>
   <button
     type="button"
     class="ui-trigger"

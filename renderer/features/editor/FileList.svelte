@@ -119,8 +119,8 @@
       bind:value={() => workspace.active?.ref.path ?? '', open}
     >
       {#each paths as path, index (path)}
-        {@const folder = folderOf(path)}
-        {@const isDirty = workspace.find(path)?.isDirty}
+        {const folder = $derived(folderOf(path))}
+        {const isDirty = $derived(workspace.find(path)?.isDirty)}
         {#if folder !== folderOf(paths[index - 1] ?? '')}<p class="folder" title={folder}>{folder}</p>{/if}
         <RadioGroup.Item
           value={path}
@@ -132,7 +132,7 @@
           }}
           aria-label={isDirty ? `${path}, unsaved` : path}
         >
-          <span class="name" class:nested={folder !== ''}>{baseName(path)}</span>
+          <span class={['name', { nested: folder !== '' }]}>{baseName(path)}</span>
           {#if isDirty}<span class="dot"></span>{/if}
         </RadioGroup.Item>
       {/each}

@@ -1,15 +1,15 @@
 // @vitest-environment happy-dom
 import { EditorState } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replaceText } from './code-state.ts';
 
 const replaced = (before: string, after: string, anchor = 0) =>
   EditorState.create({ doc: before, selection: { anchor } }).update(replaceText(before, after)).state;
 
-test('a replaced text is exactly the new one, also where its start and end repeat', () => {
+test('a replaced text is exactly the new one, also where its start and end repeat', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '\n'), maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => replaced(before, after).doc.toString() === after),
     { numRuns: 500 },
   );

@@ -32,7 +32,7 @@
   });
 </script>
 
-<span role="timer" aria-label="Time left" class:low={remainingMs <= LOW_MS} class:critical={remainingMs <= CRITICAL_MS}>
+<span role="timer" aria-label="Time left" class={{ low: remainingMs <= LOW_MS, critical: remainingMs <= CRITICAL_MS }}>
   <Timer size="1em" />{formatCountdown(remainingMs)}
 </span>
 

@@ -58,7 +58,9 @@
 <div class="summary">
   <div>
     <p class="eyebrow">{examTitle(attempt.exam)} · {formatDate(startedAt)}</p>
-    <h1>{score.percent}% <span class:passed={score.hasPassed}>{score.hasPassed ? 'Passed' : 'Not passed'}</span></h1>
+    <h1>
+      {score.percent}% <span class={{ passed: score.hasPassed }}>{score.hasPassed ? 'Passed' : 'Not passed'}</span>
+    </h1>
     <Meter percent={score.percent} tone={score.hasPassed ? 'good' : 'warn'} mark={passPercent} />
     <p class="pass-mark" style:left="{passPercent}%">Pass mark {passPercent}%</p>
     <dl>

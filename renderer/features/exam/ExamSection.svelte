@@ -28,15 +28,15 @@
     </HomeRow>
   {/each}
   {#each exams.attempts.slice(0, limit) as attempt (attempt.id)}
-    {@const isRunning = attempt.state === 'running'}
-    {@const date = formatDate(attempt.startedAt)}
+    {const isRunning = $derived(attempt.state === 'running')}
+    {const date = $derived(formatDate(attempt.startedAt))}
     <HomeRow
       title="{EXAMS[attempt.exam].name}, {outcome(attempt)}"
       description={date}
       onclick={() => (isRunning ? exams.resume() : exams.show({ attempt: attempt.id }))}
     >
       {#snippet icon()}
-        {#if attempt.score}<strong class:passed={attempt.score.hasPassed}>{attempt.score.percent}%</strong>
+        {#if attempt.score}<strong class={{ passed: attempt.score.hasPassed }}>{attempt.score.percent}%</strong>
         {:else}<Hourglass size={18} color="var(--accent)" />{/if}
       {/snippet}
       {#snippet menu()}

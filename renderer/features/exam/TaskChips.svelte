@@ -17,9 +17,9 @@
 
 <div class="chips">
   {#each tasks as task (task.number)}
-    {@const { tone, label } = taskStatus(task)}
-    {@const isFlagged = task.isFlagged && task.score === undefined}
-    {@const Mark = isFlagged ? Flag : MARKS[tone]}
+    {const { tone, label } = $derived(taskStatus(task))}
+    {const isFlagged = $derived(task.isFlagged && task.score === undefined)}
+    {const Mark = $derived(isFlagged ? Flag : MARKS[tone])}
     <button
       type="button"
       class={[tone, { flagged: isFlagged }]}

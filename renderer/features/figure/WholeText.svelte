@@ -26,7 +26,7 @@
   <span class="origin">{origin}</span>
 </div>
 {#each isOpen ? texts : [] as { label, command, whole }, index (index)}
-  {@const name = command ?? label}
+  {const name = $derived(command ?? label)}
   <div class="line">
     <code>{name}</code>
     <button type="button" onclick={() => copy(whole)}>

@@ -15,7 +15,7 @@
 {#if challenges.length > 0}
   <HomeSection title="Build it yourself" detail="{count(challenges.length, 'challenge')} · nothing to install">
     {#each challenges as challenge (challenge.id)}
-      {@const { id, title, summary, minutes, stagesDone, stagesTotal } = challenge}
+      {const { id, title, summary, minutes, stagesDone, stagesTotal } = $derived(challenge)}
       <HomeRow {title} description={summary} workspace={id} onclick={() => onopen(id)}>
         {#snippet icon()}
           <ProgressRing fraction={stagesDone / stagesTotal} />

@@ -54,7 +54,7 @@
 
 {#snippet week()}{#if overview && hasRounds}<div class="week"><Week week={overview.week} /></div>{/if}{/snippet}
 
-<div class="hero" class:first={isFirstStart} class:planned={goal.chosen}>
+<div class={['hero', { first: isFirstStart, planned: goal.chosen }]}>
   <div>
     {#if invitation.eyebrow}<p class="eyebrow">{invitation.eyebrow}</p>{/if}
     <h1>{invitation.title}</h1>

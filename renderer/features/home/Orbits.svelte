@@ -43,7 +43,7 @@
   {#each ORBITS as radius (radius)}<ellipse class="orbit" rx={radius} ry={radius * FLATTENING} />{/each}
   {#each bodies as { part, x, y } (part)}<path class="arm" data-part={part} d="M0 0L{x} {y}v{-STEM}" />{/each}
   {#each bodies as { part, label, size, x, y } (part)}
-    {@const height = STEM + size / 2}
+    {const height = $derived(STEM + size / 2)}
     <g data-part={part} transform="translate({x} {y})">
       <ellipse class="body" rx={size / 3} ry={(size / 3) * FLATTENING} />
       <circle class="body" cy={-height} r={size} />

@@ -16,7 +16,7 @@
   <p><strong>{goal.title}</strong><TextButton onclick={onchange}>Change goal</TextButton></p>
   <div class="bar" aria-hidden="true">
     {#each stages as stage (stage.title)}
-      <span title={stage.title} class:current={stage === current} style:flex={minutesOf(stage)}>
+      <span title={stage.title} class={{ current: stage === current }} style:flex={minutesOf(stage)}>
         <span style:width="{100 * (1 - minutesLeftIn(stage.items) / minutesOf(stage))}%"></span>
       </span>
     {/each}

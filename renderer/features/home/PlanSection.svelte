@@ -19,7 +19,7 @@
   const further = $derived(showsAll || ahead.at(-1) === stages.at(-1) ? furtherReadingOf(goal, plan.records) : []);
 </script>
 
-<div class="plan" class:exam={goal.exam} role="group" aria-label="Your plan">
+<div class={['plan', { exam: goal.exam }]} role="group" aria-label="Your plan">
   <div>
     <div class="stages">
       {#each showsAll ? stages : ahead as stage (stage.title)}

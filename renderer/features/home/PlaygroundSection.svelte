@@ -33,7 +33,7 @@
     </HomeRow>
   {/if}
   {#each all as workspace (workspace.id)}
-    {@const Icon = workspace.playground?.folder ? Folder : Boxes}
+    {const Icon = $derived(workspace.playground?.folder ? Folder : Boxes)}
     <HomeRow
       title={workspace.title}
       description={workspace.openedAt ? `Opened ${formatAgo(Date.now() - workspace.openedAt)}` : 'Not opened yet'}

@@ -5,7 +5,7 @@
   let { fraction }: { fraction: number } = $props();
 </script>
 
-<span class:complete={fraction === 1}>
+<span class={{ complete: fraction === 1 }}>
   {#if fraction === 1}<Check size={13} strokeWidth={2.5} />{:else}
     <svg viewBox="0 0 32 32" aria-hidden="true">
       <circle cx="16" cy="16" r="14.5" />

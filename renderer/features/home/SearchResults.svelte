@@ -110,7 +110,7 @@
 {#if hits.length > 0}
   <HomeSection title="Results" detail={count(hits.length, 'result')}>
     {#each hits as { id, kind, title, note, workspace, run } (id)}
-      {@const Icon = ICONS[kind]}
+      {const Icon = $derived(ICONS[kind])}
       <HomeRow {title} description={note} onclick={run} {...workspace ? { workspace } : {}}>
         {#snippet icon()}<Icon size={18} />{/snippet}
         {#snippet detail()}{kind}{/snippet}

@@ -42,7 +42,7 @@
   }
 </script>
 
-<section aria-label={stage.title} class:alone={number === undefined}>
+<section aria-label={stage.title} class={{ alone: number === undefined }}>
   <h2>
     {#if number}<span>{number}</span>{/if}
     {stage.title}
@@ -51,10 +51,10 @@
   <p>{isDone ? 'You can now' : 'You will be able to'} {stage.outcome}.</p>
   <ol>
     {#each stage.items as item (item.id)}
-      {@const isNext = item.id === plan.next?.id}
-      {@const isBehind = item.state === 'done' || item.state === 'known'}
-      {@const Icon = isNext ? ArrowRight : isBehind ? Check : ICONS[item.kind]}
-      {@const isWorkspace = ['chapter', 'task', 'challenge'].includes(item.kind)}
+      {const isNext = $derived(item.id === plan.next?.id)}
+      {const isBehind = $derived(item.state === 'done' || item.state === 'known')}
+      {const Icon = $derived(isNext ? ArrowRight : isBehind ? Check : ICONS[item.kind])}
+      {const isWorkspace = $derived(['chapter', 'task', 'challenge'].includes(item.kind))}
       <li>
         <button
           type="button"
@@ -62,7 +62,7 @@
           data-planned={isWorkspace ? item.id : undefined}
           onclick={() => plan.open(item)}
         >
-          <span class="mark" class:behind={isBehind}>
+          <span class={['mark', { behind: isBehind }]}>
             <Icon size={12} strokeWidth={isNext || isBehind ? 2.75 : 2} />
           </span>
           <span class="title">

@@ -43,12 +43,12 @@
   {#if request}
     <div class="in-row request">
       <b class="in-line" title={request.request}>{request.request}</b>
-      <ArrowRight size={12} aria-hidden="true" /><span class:in-bad={scene.isFailure}>{scene.answer}</span>
+      <ArrowRight size={12} aria-hidden="true" /><span class={{ 'in-bad': scene.isFailure }}>{scene.answer}</span>
     </div>
   {/if}
   <div class="way">
     {#key request?.seq}
-      {#if request}<i class="travelled" class:refused={stop >= 0} style:width="{((reach - 0.2) / COLUMNS) * 100}%"
+      {#if request}<i class={['travelled', { refused: stop >= 0 }]} style:width="{((reach - 0.2) / COLUMNS) * 100}%"
         ></i>{/if}
     {/key}
     <div class="in-columns stations">
@@ -74,7 +74,7 @@
     </div>
   </div>
   {#if request?.refusal}
-    {@const { plugin, reason } = request.refusal}
+    {const { plugin, reason } = $derived(request.refusal)}
     <Wires
       above={COLUMNS}
       below={COLUMNS}
@@ -95,7 +95,7 @@
     <div class="in-card in-row verdict allowed" role="group" aria-label="What allowed it">
       {#if permission.role}
         {#each links as link, index (index)}
-          {@const [kind, ...name] = link.split(' ')}
+          {const [kind, ...name] = $derived(link.split(' '))}
           {#if index > 0}<ArrowRight size={12} aria-hidden="true" />{/if}
           <div class="link">
             <div class="in-quiet">{kind}</div>
@@ -110,12 +110,10 @@
   <div class="in-columns watchers" role="group" aria-label="Who is watching">
     {#each watchers as { part, title, state } (part)}
       <div
-        class="in-card watcher"
-        class:in-active={state === 'received it'}
-        class:in-absent={state === 'not watching'}
+        class={['in-card watcher', { 'in-active': state === 'received it', 'in-absent': state === 'not watching' }]}
         data-part={part}
       >
-        <b class="in-line in-hue">{title}</b><span class="in-line" class:in-quiet={state !== 'received it'}>
+        <b class="in-line in-hue">{title}</b><span class={['in-line', { 'in-quiet': state !== 'received it' }]}>
           {state}
         </span>
       </div>

@@ -20,7 +20,7 @@
     <div class="in-row gauge">
       <span>{resource} {used >= limit ? 'at its limit' : text(used)} of {text(limit)}</span>
       <span class="track">
-        <i class:full={used / limit >= NEARLY_FULL} style:width="{Math.min(1, used / limit) * 100}%"></i>
+        <i class={{ full: used / limit >= NEARLY_FULL }} style:width="{Math.min(1, used / limit) * 100}%"></i>
       </span>
     </div>
   {:else if limit}
@@ -31,9 +31,7 @@
 {/snippet}
 
 <div
-  class="in-card in-active"
-  class:in-absent={state !== 'running'}
-  class:in-failed={health === 'failed'}
+  class={['in-card in-active', { 'in-absent': state !== 'running', 'in-failed': health === 'failed' }]}
   role="group"
   aria-label="Container {name}: {status}"
 >
@@ -48,7 +46,7 @@
       {restarts === 1 ? 'restart' : 'restarts'}{lastEnd ? `, after ${lastEnd}` : ''}
     </div>{/if}
   {#each processes.slice(0, MAX_PROCESSES) as { pid, nodePid, command }, index (pid)}
-    <div class="process" class:in-extra={index > 0} title="PID {pid} here, {nodePid} on the node: {command}">
+    <div class={['process', { 'in-extra': index > 0 }]} title="PID {pid} here, {nodePid} on the node: {command}">
       <span class="in-line command"><b>{index === 0 ? 'PID ' : ''}{pid}</b> {command}</span>
       {#if index === 0}<span class="in-line in-quiet in-extra">PID {nodePid} on the node</span>{/if}
     </div>
@@ -59,7 +57,7 @@
   {@render gauge('memory', memoryText, running?.memoryBytes, container.memoryLimit)}
   {#if container.cpuLimit}{@render gauge('CPU', cpuText, running?.cpus, container.cpuLimit)}{/if}
   {#each container.probes ?? [] as { kind, action } (kind)}
-    {@const result = running && container.kubelet?.probes.find((probe) => probe.kind === kind)}
+    {const result = $derived(running && container.kubelet?.probes.find((probe) => probe.kind === kind))}
     <div class="in-row probe" title="{action}{result?.failure ? `: ${result.failure}` : ''}">
       <span>{kind}</span>
       {#if result?.last === undefined}

@@ -34,7 +34,7 @@
   <div>{label} <b>{count}</b></div>
   {#if total <= MAX_SLOTS}
     <div class="slots">
-      {#each { length: total }, index (index)}<i class:filled={index < count}></i>{/each}
+      {#each { length: total }, index (index)}<i class={{ filled: index < count }}></i>{/each}
     </div>
   {/if}
 {/snippet}
@@ -44,19 +44,19 @@
     <Recent noun="controller" options={reconciles.map((one) => ({ value: one.loop, label: one.title }))} bind:chosen />
   {/snippet}
   <div class="stages">
-    <div class="in-card in-active" class:in-absent={isIdle}>
+    <div class={['in-card in-active', { 'in-absent': isIdle }]}>
       <b class="stage"><Eye strokeWidth={1.5} aria-hidden="true" />Event</b>
       {reconcile
         ? (reconcile.event ?? 'None seen. It also looks when it starts, and on timers.')
         : 'Something changes.'}
     </div>
     <ArrowRight size={14} aria-hidden="true" />
-    <div class="in-card in-active" class:in-absent={isIdle || !loop}>
+    <div class={['in-card in-active', { 'in-absent': isIdle || !loop }]}>
       <b class="stage"><Layers strokeWidth={1.5} aria-hidden="true" />Queue</b>
       {#if loop}
         <div class="slots tube">
           {#each { length: QUEUE_SLOTS }, index (index)}<i
-              class:filled={QUEUE_SLOTS - index <= loop.depth + loop.retrying}
+              class={{ filled: QUEUE_SLOTS - index <= loop.depth + loop.retrying }}
             ></i>{/each}
         </div>
         <div>{loop.depth > 0 || loop.retrying > 0 ? `${loop.depth} waiting` : 'empty now'}</div>
@@ -66,10 +66,10 @@
       {/if}
     </div>
     <ArrowRight size={14} aria-hidden="true" />
-    <div class="in-card in-active" class:in-absent={isIdle}>
+    <div class={['in-card in-active', { 'in-absent': isIdle }]}>
       <b class="stage"><Scale strokeWidth={1.5} aria-hidden="true" />Compare</b>
       {#if reconcile?.gap}
-        {@const { wanted, actual } = reconcile.gap}
+        {const { wanted, actual } = $derived(reconcile.gap)}
         {@render slots('wanted', wanted, Math.max(wanted, actual))}
         {@render slots('found', actual, Math.max(wanted, actual))}
       {:else if reconcile}
@@ -79,7 +79,7 @@
       {/if}
     </div>
     <ArrowRight size={14} aria-hidden="true" />
-    <div class="in-card in-active" class:in-absent={isIdle}>
+    <div class={['in-card in-active', { 'in-absent': isIdle }]}>
       <b class="stage"><Pencil strokeWidth={1.5} aria-hidden="true" />Act</b>
       {#each Object.entries(reconcile?.writes ?? {}) as [write, count] (write)}
         <div>{write}{count > 1 ? ` × ${count}` : ''}</div>
@@ -88,7 +88,7 @@
       {/each}
     </div>
   </div>
-  <div class="return" class:idle={isIdle}>
+  <div class={['return', { idle: isIdle }]}>
     <span class="in-card in-active in-hue" data-part="kube-apiserver">
       The API server reports each write as a watch event
     </span>

@@ -17,7 +17,7 @@
 
 <Drawing {sentence}>
   {#if members.length > 0}
-    <div class="in-card in-active in-row centred" class:in-absent={!canWrite} data-part="kube-apiserver">
+    <div class={['in-card in-active in-row centred', { 'in-absent': !canWrite }]} data-part="kube-apiserver">
       {#if write && canWrite}
         <b class="in-hue">Your last write</b><span class="in-line" title={write.label}>{write.label}</span>
         {#if write.revision}<span class="in-quiet">revision {write.revision}</span>{/if}
@@ -33,12 +33,12 @@
     />
     <svg class="copies" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
       {#each leaderIndex < 0 ? [] : members as { name, running }, index (name)}
-        {@const side = Math.sign(index - leaderIndex) * 3}
+        {const side = $derived(Math.sign(index - leaderIndex) * 3)}
         {#if index === leaderIndex}
           <path class="write" d="M{middleOf(index)} 0v10" />
         {:else}
           <path
-            class:lost={!running}
+            class={{ lost: !running }}
             d="M{middleOf(leaderIndex) + side} 10C{middleOf(leaderIndex) + side} 0 {middleOf(index)} 0 {middleOf(
               index,
             )} 10"
@@ -49,17 +49,15 @@
     <div class="in-columns">
       {#each members as { name, running, leader, revision } (name)}
         <div
-          class="in-card machine"
-          class:in-active={leader}
-          class:in-absent={!running}
+          class={['in-card machine', { 'in-active': leader, 'in-absent': !running }]}
           role="group"
           aria-label="Member on {name}"
         >
           <div class="in-row in-quiet" title={name}>
             <Server size={12} aria-hidden="true" /><span class="in-line">{name}</span>
           </div>
-          <div class="disk" class:down={!running}><Database size="100%" strokeWidth={1.2} aria-hidden="true" /></div>
-          <b class="in-row" class:in-bad={!running}>
+          <div class={['disk', { down: !running }]}><Database size="100%" strokeWidth={1.2} aria-hidden="true" /></div>
+          <b class={['in-row', { 'in-bad': !running }]}>
             {#if !running}
               <HealthIcon health="failed" />down
             {:else if leader}
@@ -77,9 +75,9 @@
       below={1}
       wires={members.map(({ running }, from) => ({ from, to: 0, isLive: running }))}
     />
-    <div class="in-card in-active in-row centred" class:in-failed={up < majority}>
+    <div class={['in-card in-active in-row centred', { 'in-failed': up < majority }]}>
       {#each members as { name }, index (name)}
-        <i class:given={index < up}></i>
+        <i class={{ given: index < up }}></i>
         {#if index + 1 === majority}<span class="threshold"></span>{/if}
       {/each}
       <b>{up < majority ? 'No majority' : 'Majority'}:</b>

@@ -43,7 +43,7 @@
 <section class="look-inside" data-part={component} aria-label="Inside {title}">
   <header>
     <h2 class="in-line" {title}>{title}</h2>
-    {#if node}<span class="status" class:in-bad={!node.ready}>
+    {#if node}<span class={['status', { 'in-bad': !node.ready }]}>
         {node.status.replace(',SchedulingDisabled', ', cordoned')}
       </span>{/if}
     {#if isStopped}<span class="in-tag in-bad">

@@ -24,7 +24,7 @@
 </script>
 
 <div style:min-width="{Math.max(containers.length, volumes.length) * MIN_COLUMN_WIDTH}px">
-  <div class="in-card in-row in-active in-hue network" class:in-absent={!pod.ip} data-part="kube-proxy">
+  <div class={['in-card in-row in-active in-hue network', { 'in-absent': !pod.ip }]} data-part="kube-proxy">
     <Network size={13} aria-hidden="true" />
     <b>{pod.ip ?? 'no address'}</b>
     <span>· {inside.usesHostNetwork ? "the node's own network" : 'one network namespace'}</span>
@@ -44,10 +44,10 @@
       <Wires above={containers.length} below={volumes.length} wires={mountWires} />
       <div class="in-columns">
         {#each volumes as { name: volume, type, mounts, files, fileCount, isToken } (volume)}
-          {@const places = mounts.map(
-            ({ container, path, isReadOnly }) => `${container}: ${path}${isReadOnly ? ' (read-only)' : ''}`,
+          {const places = $derived(
+            mounts.map(({ container, path, isReadOnly }) => `${container}: ${path}${isReadOnly ? ' (read-only)' : ''}`),
           )}
-          <div class="in-card in-active volume" class:in-absent={mounts.length === 0} title={places.join('\n')}>
+          <div class={['in-card in-active volume', { 'in-absent': mounts.length === 0 }]} title={places.join('\n')}>
             <div class="in-row in-hue">
               <Cylinder size={13} aria-hidden="true" />
               <span class="in-line"><b>{isToken ? 'ServiceAccount token' : volume}</b> {type}</span>

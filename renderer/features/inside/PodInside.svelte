@@ -53,7 +53,7 @@
       <Segments label="Part of the Pod" options={PARTS} bind:value={part} />
     {/snippet}
     {#if scene && chosen}
-      {@const status = chosen.state === 'running' ? '' : chosen.status}
+      {const status = $derived(chosen.state === 'running' ? '' : chosen.status)}
       <PodSettings {scene} container={chosen.name} status={isSimulated ? status : 'values not read'} bind:isUnfolded />
     {:else}
       <PodContainers {pod} {inside} {containers} />

@@ -19,14 +19,14 @@
 
 <div class="node-drawing">
   <div class="settings">
-    <div class="nd-card container" class:absent={status}>
+    <div class={['nd-card container', { absent: status }]}>
       <div class="nd-row">
         <b class="in-line in-hue">Container {container}</b><span class="nd-quiet nd-end">{status}</span>
       </div>
     </div>
     {#each scene.sources as { title, kind, rows } (title)}
       <div class="source" role="group" aria-label={title} data-kind={kind}>
-        <div class="nd-card card" class:absent={rows.every(({ missing }) => missing === 'object')}>
+        <div class={['nd-card card', { absent: rows.every(({ missing }) => missing === 'object') }]}>
           <b class="in-line" {title}>{title}</b>
         </div>
         <ul>
@@ -37,7 +37,7 @@
                 {@render value(row.asked, row.askedNote, row.missing ? row.tone : 'plain')}
               </span>
               <span class="nd-arrow nd-{row.tone}" role="img" aria-label="becomes"></span>
-              <span class="nd-row" class:wraps={row.type === 'dns'}>
+              <span class={['nd-row', { wraps: row.type === 'dns' }]}>
                 <span class="nd-quiet label">{row.label}</span>
                 {#if row.name}<span class="in-line name" title={row.name}><bdi>{row.name}</bdi></span>{/if}
                 {@render value(row.actual, row.actualNote, row.tone)}

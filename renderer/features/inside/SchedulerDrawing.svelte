@@ -44,19 +44,23 @@
     {#if queue.length > MAX_QUEUED}<span>+{queue.length - MAX_QUEUED}</span>{/if}
   </div>
   <Wires above={1} below={1} wires={[{ from: 0, to: 0, isLive: Boolean(decision) }]} />
-  <div class="in-card in-active in-row pod" class:in-absent={!decision?.chosen}>
+  <div class={['in-card in-active in-row pod', { 'in-absent': !decision?.chosen }]}>
     <Box size={14} aria-hidden="true" /><b class="in-line">{decision ? podName(decision.pod) : 'the next Pod'}</b>
   </div>
   {#key decision?.pod}
     <div class="lanes">
       <b class="in-hue">Node</b><b class="in-hue filter">Filter</b><b class="in-hue">Score</b>
       {#each nodes as { node, refusedBy, reasons = [], scores = { }, total } (node)}
-        {@const isChosen = node === decision?.chosen}
-        {@const segments = segmentsOf(scores)}
-        <div class="in-card in-row" class:in-active={isChosen} class:in-absent={refusedBy} title={node}>
+        {const isChosen = $derived(node === decision?.chosen)}
+        {const segments = $derived(segmentsOf(scores))}
+        <div class={['in-card in-row', { 'in-active': isChosen, 'in-absent': refusedBy }]} title={node}>
           <Server size={13} aria-hidden="true" /><span class="in-line">{node}</span>
         </div>
-        <div class="in-row sieve" class:passes={!refusedBy} role="img" aria-label={refusedBy ? 'filtered out' : 'fits'}>
+        <div
+          class={['in-row sieve', { passes: !refusedBy }]}
+          role="img"
+          aria-label={refusedBy ? 'filtered out' : 'fits'}
+        >
           <HealthIcon health={refusedBy ? 'failed' : 'ready'} />
         </div>
         {#if refusedBy}
@@ -74,7 +78,7 @@
                 aria-label={segments.map((segment) => segment.join(' ')).join(', ')}
               >
                 {#each segments as [plugin, score] (plugin)}
-                  <i class:deciding={plugin === deciding} style:flex-grow={score} title="{plugin}: {score}"></i>
+                  <i class={{ deciding: plugin === deciding }} style:flex-grow={score} title="{plugin}: {score}"></i>
                 {/each}
               </span>
               {total}

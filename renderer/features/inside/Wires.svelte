@@ -11,9 +11,9 @@
 
 <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true" style:color>
   {#each wires as { from, to, isLive }, index (index)}
-    {@const start = ((from + 0.5) / above) * 100}
-    {@const end = ((to + 0.5) / below) * 100}
-    <path class:live={isLive} d="M{start} 0C{start} 9 {end} 1 {end} 10" />
+    {const start = $derived(((from + 0.5) / above) * 100)}
+    {const end = $derived(((to + 0.5) / below) * 100)}
+    <path class={{ live: isLive }} d="M{start} 0C{start} 9 {end} 1 {end} 10" />
   {/each}
 </svg>
 

@@ -8,8 +8,8 @@
 
 <ol aria-label="Causes">
   {#each causes as { summary, object, component, evidence = [] }, index (index)}
-    {@const isLast = index === causes.length - 1}
-    <li class:last={isLast}>
+    {const isLast = $derived(index === causes.length - 1)}
+    <li class={{ last: isLast }}>
       <CornerDownRight size={13} />
       <div>
         <p>

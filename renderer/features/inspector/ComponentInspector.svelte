@@ -49,7 +49,7 @@
     {#if inspection?.facts.length && !(details?.instead && inspection.detail)}<Facts facts={inspection.facts} />{/if}
     {#if details && inspection?.detail}<details.view {app} detail={inspection.detail} />{/if}
     {#if inspection?.log}
-      {@const { command, node: machine, note } = inspection.log}
+      {const { command, node: machine, note } = $derived(inspection.log)}
       <h3>Read its log</h3>
       {#if note}<p class="other">{note}</p>{/if}
       <CommandLine {command} {machine} />

@@ -55,7 +55,7 @@
 </script>
 
 {#if problems.length > 0}
-  <div class:compact={isCompact} class:waiting={problems.every(({ isWaiting }) => isWaiting)} title={label}>
+  <div class={{ compact: isCompact, waiting: problems.every(({ isWaiting }) => isWaiting) }} title={label}>
     <Menu {label} {items}>
       <CircleAlert size={13} /><span class="words">{label}</span><span class="count">{problems.length}</span>
     </Menu>

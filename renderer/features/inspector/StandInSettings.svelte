@@ -37,7 +37,7 @@
   <p class="note">It {describeBehavior(behavior)}. A change applies to every Pod with this image.</p>
   <div class="settings">
     {#each TIMES as { key, label, choices } (key)}
-      {@const ms = settings[key]}
+      {const ms = $derived(settings[key])}
       <span>{label}</span>
       <Select
         {label}

@@ -48,9 +48,9 @@
 
 <section aria-label="Why">
   {#if diagnosis}
-    {@const { verdict, headline, notes, causes, commands, changedBy } = diagnosis}
-    {@const tone = toneOf(diagnosis)}
-    {@const { icon: Icon, spoken } = TONES[tone]}
+    {const { verdict, headline, notes, causes, commands, changedBy } = $derived(diagnosis)}
+    {const tone = $derived(toneOf(diagnosis))}
+    {const { icon: Icon, spoken } = $derived(TONES[tone])}
     <div class="box {tone}">
       <div class="verdict">
         <Icon size={15} role="img" aria-label={spoken} aria-hidden="false" />
@@ -66,7 +66,7 @@
       {/if}
     </div>
     {#if isOpen && tone === 'warning'}
-      {@const evidence = new Set(warnings.flatMap((one) => one.evidence ?? []))}
+      {const evidence = $derived(new Set(warnings.flatMap((one) => one.evidence ?? [])))}
       {#if evidence.size > 0}<h3>What the cluster reports</h3>{/if}
       {#each evidence as line (line)}<p class="text note">{line}</p>{/each}
       {@render toFind([...new Set(warnings.flatMap((one) => one.commands ?? []))])}

@@ -22,7 +22,7 @@
 
 {#snippet links()}
   {#each hop.members as member (member)}
-    {@const [kind = '', namespace, name = ''] = member.split('/')}
+    {const [kind = '', namespace, name = ''] = $derived(member.split('/'))}
     <button
       type="button"
       class="link"
@@ -34,17 +34,16 @@
   {/each}
 {/snippet}
 
-<li bind:this={row} class:current={isCurrent} class:later={hop.number > (cursor || Infinity)} data-part={part}>
+<li bind:this={row} class={{ current: isCurrent, later: hop.number > (cursor || Infinity) }} data-part={part}>
   <button
     type="button"
-    class="hop"
-    class:failed={hop.isProblem}
+    class={['hop', { failed: hop.isProblem }]}
     aria-current={isCurrent ? 'step' : undefined}
     onclick={() => onselect(isCurrent ? undefined : hop.number)}
   >
     <span class="dot"></span>
     <span class="text">
-      <span class:problem={hop.isProblem}>{hop.summary}</span>
+      <span class={{ problem: hop.isProblem }}>{hop.summary}</span>
       {#each isCurrent ? hop.reasons : hop.reasons.slice(0, 1) as reason (reason)}<span class="reason">
           {reason}
         </span>{/each}

@@ -27,15 +27,15 @@
 
 <li data-part={part}>
   {#if first && headline}
-    <button type="button" class="head" class:failed={headline.isProblem} aria-expanded={isOpen} onclick={toggle}>
-      <span class="numbers" class:unnumbered={!number}>{number}</span>
+    <button type="button" class={['head', { failed: headline.isProblem }]} aria-expanded={isOpen} onclick={toggle}>
+      <span class={['numbers', { unnumbered: !number }]}>{number}</span>
       <span class="title">
         {title}
         {#if isOpen}<ChevronDown size={12} />{:else}<ChevronRight size={12} />{/if}
         <Waterfall startMs={first.startMs} endMs={Math.max(...group.hops.map(({ endMs }) => endMs))} {scale} />
       </span>
       {#if !isOpen}
-        <span class="headline" class:problem={headline.isProblem}>
+        <span class={['headline', { problem: headline.isProblem }]}>
           {headline.summary}{headline.inferred ? ' (inferred)' : ''}
         </span>
         {#if headline.isProblem && headline.reasons[0]}<span class="headline">{headline.reasons[0]}</span>{/if}

@@ -57,7 +57,7 @@
   {/if}
   <div class="way-on" data-way-on>
     {#each choices as next, index (next.id)}
-      <button type="button" class="next" class:due={index === 0 && isFinished} onclick={() => plan.open(next)}>
+      <button type="button" class={['next', { due: index === 0 && isFinished }]} onclick={() => plan.open(next)}>
         <span>
           <small>Next {KIND_WORDS[next.kind]}{wayOf(index)} · {next.minutes} minutes</small>
           <strong>{next.title}</strong>

@@ -154,7 +154,7 @@
     {#each chapter.blocks as block, index (index)}
       <div class="block">
         {#if 'spoils' in block && isOpen(block.spoils)}
-          {@const blocks = explanationAt(chapter.blocks, index)}
+          {const blocks = $derived(explanationAt(chapter.blocks, index))}
           {#if blocks?.length}<Spoiler {blocks} />{/if}
         {:else if block.type === 'html'}<Html html={block.html} />
         {:else if block.type === 'aside'}
@@ -163,10 +163,10 @@
           {#if isFinished || !block.isInDebrief}<FigureBlock {block} queue={figures} />{/if}
         {:else if block.type === 'command'}<Command command={block.command} machine={block.machine} />
         {:else if block.type === 'task'}
-          {@const step = chapter.steps.find(({ id }) => id === block.step)}
+          {const step = $derived(chapter.steps.find(({ id }) => id === block.step))}
           {#if step}<Task {step} html={block.html} />{/if}
         {:else if block.type === 'drill'}
-          {@const drill = chapter.drills.find(({ id }) => id === block.drill)}
+          {const drill = $derived(chapter.drills.find(({ id }) => id === block.drill))}
           {#if drill}<Drill {drill} />{/if}
         {:else if block.type === 'predict'}<Predict {block} />
         {:else if block.type === 'diagram'}<Pointer {block} />

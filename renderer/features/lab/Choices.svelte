@@ -32,8 +32,8 @@
 <!-- The second click of a double click could land on the next question. -->
 <ul>
   {#each options as option, index (index)}
-    {@const look = (option === given && verdict !== 'unclear' && verdict) || 'pending'}
-    {@const Icon = ICONS[look]}
+    {const look = $derived((option === given && verdict !== 'unclear' && verdict) || 'pending')}
+    {const Icon = $derived(ICONS[look])}
     <li class={look}>
       <button
         type="button"

@@ -40,9 +40,9 @@
   }
 </script>
 
-<div class="command" class:for-node={isForNode} role="group" aria-label={machine ? command : undefined}>
+<div class={['command', { 'for-node': isForNode }]} role="group" aria-label={machine ? command : undefined}>
   {#if machine}
-    <div class="machine" class:needed={isForNode || copied || host.hasNodeTerminal()}>
+    <div class={['machine', { needed: isForNode || copied || host.hasNodeTerminal() }]}>
       {#if isForNode}<Server size={12} />{/if}
       <span>
         {copied ? '' : label}<span aria-live="polite">{copied ? `Copied. Paste it only ${pastePlace}` : ''}</span>

@@ -41,12 +41,12 @@
 <svelte:window onresize={hide} />
 
 {#if term}
-  {@const box = term.getBoundingClientRect()}
-  {@const isAbove = box.top > innerHeight / 2}
+  {const box = $derived(term.getBoundingClientRect())}
+  {const isAbove = $derived(box.top > innerHeight / 2)}
   <div
     {id}
     role="tooltip"
-    class:above={isAbove}
+    class={{ above: isAbove }}
     style:width="{WIDTH}px"
     style:left="{Math.max(MARGIN, Math.min(box.left - 12, innerWidth - WIDTH - MARGIN))}px"
     style:top="{isAbove ? box.top - 6 : box.bottom + 6}px"

@@ -19,9 +19,9 @@
     The first incident begins when you have finished the steps above.
   </p>{/if}
 {#each drill.calls as { step: id, report, cause, wasHelped }, index (id)}
-  {@const step = lab.chapter.steps.find((one) => one.id === id)}
+  {const step = $derived(lab.chapter.steps.find((one) => one.id === id))}
   {#if step}
-    {@const isOpen = step.state === 'open'}
+    {const isOpen = $derived(step.state === 'open')}
     <Task {step} html={report} title="Incident {index + 1}" finding={isOpen ? cause : undefined} />
     {#if wasHelped && !drill.asksForName}<p class="cause">
         You had help, such as a hint, the map or the reason against a wrong answer, so this incident does not count

@@ -14,8 +14,11 @@
   bind:value={query}
 />
 {#await bridge.request('lab:glossary') then entries}
-  {@const byName = entries.filter(({ term, also }) => [term, ...also].some(matches))}
-  {@const found = [...byName, ...entries.filter((entry) => !byName.includes(entry) && matches(entry.definition))]}
+  {const byName = $derived(entries.filter(({ term, also }) => [term, ...also].some(matches)))}
+  {const found = $derived([
+    ...byName,
+    ...entries.filter((entry) => !byName.includes(entry) && matches(entry.definition)),
+  ])}
   <dl>
     {#each found as entry (entry)}<div>
         <dt>{entry.term}</dt>

@@ -72,9 +72,7 @@
 <svelte:element
   this={inline ? 'span' : 'div'}
   role={inline ? 'none' : undefined}
-  class="prose"
-  class:inline
-  class:has-map={host.showPart}
+  class={['prose', { inline, 'has-map': host.showPart }]}
   {@attach render}
   {@attach (root: HTMLElement) => on(root, 'click', activate)}
   {@attach (root: HTMLElement) => on(root, 'keydown', onKey)}

@@ -73,9 +73,11 @@
       {#if labels}<div id="{id}-{index}" class="label"><Html inline html={labels[index] ?? ''} /></div>{/if}
       <button
         type="button"
-        class:dragged={item === dragged}
-        class:wrong={wrong.includes(index)}
-        class:target={index === dropIndex && item !== dragged}
+        class={{
+          dragged: item === dragged,
+          wrong: wrong.includes(index),
+          target: index === dropIndex && item !== dragged,
+        }}
         aria-describedby={labels ? `${id}-${index} ${id}` : id}
         disabled={isLocked}
         onpointerdown={({ button }) => (dragged = button === 0 && !isLocked ? item : undefined)}

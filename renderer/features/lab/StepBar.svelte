@@ -20,7 +20,7 @@
   {#if shows('steps')}
     <Toolbar.Root class="segments" aria-label="Steps">
       {#each steps as { id, state, title }, index (id)}
-        {@const label = `Go to step ${index + 1} (${state})`}
+        {const label = $derived(`Go to step ${index + 1} (${state})`)}
         <Toolbar.Button
           data-step={state}
           aria-label={label}

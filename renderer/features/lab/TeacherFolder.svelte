@@ -38,7 +38,7 @@
       {#if view.chapters + view.problems.length === 0}Each chapter is a folder with a <code>chapter.md</code>.{/if}
     </p>
     {#each [...view.problems, ...(view.warnings ?? [])] as problem, index (problem)}
-      <p class="problem" class:warning={index >= view.problems.length}>
+      <p class={['problem', { warning: index >= view.problems.length }]}>
         <code>{problem.file.slice(view.folder.length + 1)}:{problem.line}</code>
         {problem.message}
       </p>

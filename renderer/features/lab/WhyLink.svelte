@@ -29,7 +29,7 @@
 </script>
 
 {#if unhealthy.value}
-  {@const object = unhealthy.value}
+  {const object = $derived(unhealthy.value)}
   <button type="button" aria-label="Why? {object.kind} {object.name}" onclick={() => stage.inspector.explain(object)}>
     Why?
   </button>

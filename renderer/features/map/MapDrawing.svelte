@@ -38,7 +38,7 @@
   });
 </script>
 
-<div class:map-moves={moves} style:width="{scene.width}px" style:height="{scene.height}px">
+<div class={{ 'map-moves': moves }} style:width="{scene.width}px" style:height="{scene.height}px">
   <MapLinks links={scene.links} />
   <Trips trips={scene.trips} {colors} />
   {#each items as item (item.id)}

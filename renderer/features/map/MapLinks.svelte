@@ -43,7 +43,7 @@
   {/each}
   {#each cutEnds as { x, y }, index (index)}<circle cx={x} cy={y} r="4" />{/each}
   {#each arrows as { id, points, state, hue } (id)}
-    {@const { x, y } = points.at(-1)!}
+    {const { x, y } = $derived(points.at(-1)!)}
     <path
       class="head {state}"
       data-part={hue}

@@ -64,7 +64,7 @@
 </script>
 
 {#if isList}<MapList items={scene.items} links={scene.links} />{:else}
-  <div class:covered={isLive && stage.opened !== undefined} class:stale={map.cluster.state === 'starting'}>
+  <div class={{ covered: isLive && stage.opened !== undefined, stale: map.cluster.state === 'starting' }}>
     <Viewport
       label="Cluster diagram"
       {size}

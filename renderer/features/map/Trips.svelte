@@ -35,7 +35,7 @@
 
 {#each underWay as trip (trip)}
   <i
-    class:fails={trip.fails}
+    class={{ fails: trip.fails }}
     data-owner={colors.get(trip.version ?? '')}
     data-not-in-picture
     {@attach (disc) => travel(disc, trip)}

@@ -46,10 +46,15 @@
 </script>
 
 <button
-  class="view-item object-card {failure || app.members.some(({ warning }) => warning) ? troubleOf(app) : health}"
-  class:featured={app.isOpen}
-  class:highlighted={!app.isOpen && app.members.some((member) => isInFocus(stage.focus, member.ref))}
-  class:match={!app.isOpen && lit}
+  class={[
+    'view-item object-card',
+    failure || app.members.some(({ warning }) => warning) ? troubleOf(app) : health,
+    {
+      featured: app.isOpen,
+      highlighted: !app.isOpen && app.members.some((member) => isInFocus(stage.focus, member.ref)),
+      match: !app.isOpen && lit,
+    },
+  ]}
   style={boxStyle(block)}
   tabindex="-1"
   title={label}

@@ -32,8 +32,8 @@
 <div class="island" style={boxStyle(island)}>
   {#if blocks.length > 1 && blocks[0]!.members[0]!.partOf}<div class="unfolded"></div>{/if}
   {#each blocks as block (block.id)}
-    {@const node = block.members[0]!}
-    {@const color = colors.get(node.version ?? '') ?? colors.get(node.workload ?? '')}
+    {const node = $derived(block.members[0]!)}
+    {const color = $derived(colors.get(node.version ?? '') ?? colors.get(node.workload ?? ''))}
     {#if node.app}<AppCard {block} app={node.app} {colors} {lit} {ontoggle} />
     {:else if block.isPods}<PodBlock {block} {color} {lit} />
     {:else}<ObjectCard {block} {color} {lit} isNew={newest.has(node.id) && node.health !== 'idle'} />{/if}

@@ -7,7 +7,7 @@
 
 <span class="chips">
   {#each chips as { text, key } (text)}
-    <span class="view-caption" class:selector={!key} class:lit={key && litKeys.includes(key)} title={text}>{text}</span>
+    <span class={['view-caption', { selector: !key, lit: key && litKeys.includes(key) }]} title={text}>{text}</span>
   {/each}
 </span>
 

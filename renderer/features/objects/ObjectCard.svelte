@@ -39,11 +39,16 @@
 </script>
 
 <button
-  class="view-item object-card {node.health}"
-  class:missing={node.isMissing}
-  class:highlighted={isInFocus(stage.focus, node.ref)}
-  class:match={isLit}
-  class:featured={isNew || isInFocus(stage.step.subject, node.ref)}
+  class={[
+    'view-item object-card',
+    node.health,
+    {
+      missing: node.isMissing,
+      highlighted: isInFocus(stage.focus, node.ref),
+      match: isLit,
+      featured: isNew || isInFocus(stage.step.subject, node.ref),
+    },
+  ]}
   style={boxStyle(block)}
   data-owner={color}
   tabindex="-1"

@@ -129,7 +129,7 @@
 </script>
 
 {#if graph && layout && (graph.nodes.length > 0 || (layout.regions.length > 0 && !stage.namespace))}
-  <div class="objects" aria-busy={live.isLoading} class:animated={graph.nodes.length <= MAX_ANIMATED}>
+  <div class={['objects', { animated: graph.nodes.length <= MAX_ANIMATED }]} aria-busy={live.isLoading}>
     <Viewport
       label="Objects and their relations"
       {size}

@@ -11,12 +11,12 @@
   const isIsolated = $derived(block.members.some(({ isolation }) => isolation));
 </script>
 
-<div class="object-card" class:isolated={isIsolated} style={boxStyle(block)} data-owner={color}>
+<div class={['object-card', { isolated: isIsolated }]} style={boxStyle(block)} data-owner={color}>
   <div class="card-row">
     {#if isIsolated}<Shield size={12} />{/if}<span class="view-caption">{block.heading}</span>
   </div>
   {#each block.pods as box (box.pod.id)}
-    {@const isLit = lit?.ids.has(box.pod.id)}
+    {const isLit = $derived(lit?.ids.has(box.pod.id))}
     {#if isLit}<i class="match" style={boxStyle(box)}></i>{/if}
     <PodTile {box} />
     {#if box.pod.chips.length > 0}

@@ -36,9 +36,12 @@
 </script>
 
 <button
-  class="view-item pod {box.form} {health}"
-  class:stand-in={isStandIn}
-  class:highlighted={isInFocus(stage.focus, { kind: 'Pod', name })}
+  class={[
+    'view-item pod',
+    box.form,
+    health,
+    { 'stand-in': isStandIn, highlighted: isInFocus(stage.focus, { kind: 'Pod', name }) },
+  ]}
   style={boxStyle(box)}
   tabindex="-1"
   title={label}

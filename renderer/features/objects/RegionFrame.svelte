@@ -8,7 +8,7 @@
   const Icon = $derived(region.namespace ? iconOfKind('Namespace') : Globe);
 </script>
 
-<div class="region" class:namespace={region.namespace} style={boxStyle(region)}>
+<div class={['region', { namespace: region.namespace }]} style={boxStyle(region)}>
   <Icon size={14} /><span class="view-title">{region.title}</span>
 </div>
 

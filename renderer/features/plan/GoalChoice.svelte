@@ -33,8 +33,7 @@
     {#each OFFERS as { id, text, note } (id)}
       <button
         type="button"
-        class="card"
-        class:chosen={goal.id === id}
+        class={['card', { chosen: goal.id === id }]}
         aria-pressed={goal.id === id}
         onclick={() => choose(id)}
       >
@@ -43,7 +42,7 @@
         <small>{note}</small>
       </button>
     {/each}
-    <div class="card" class:chosen={goal.isExam} role="group" aria-label="Pass an exam">
+    <div class={['card', { chosen: goal.isExam }]} role="group" aria-label="Pass an exam">
       <strong>Pass an exam</strong>
       <span>Find out what you know, then take the chapters and tasks that you still need.</span>
       <div class="exams">

@@ -42,7 +42,7 @@
 <div class="entry">
   <h2>
     <button type="button" aria-expanded={isOpen} aria-controls={id} onclick={() => (isOpen = !isOpen)}>
-      <span class="chevron" class:open={isOpen}><ChevronRight size={14} aria-hidden="true" /></span>
+      <span class={['chevron', { open: isOpen }]}><ChevronRight size={14} aria-hidden="true" /></span>
       <span class="title" style:color="var({HUE_TOKENS[component.name]})">{title}</span>
       <span class="verdict {component.state}">{verdict}</span>
       <span class="summary">{summary}</span>

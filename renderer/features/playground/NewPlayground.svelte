@@ -129,7 +129,7 @@
     <fieldset class="addons">
       <legend><b>Add-ons</b></legend>
       {#each PLAYGROUND_ADDONS as addon (addon)}
-        {@const isNeeded = sample?.needs.includes(addon) ?? false}
+        {const isNeeded = $derived(sample?.needs.includes(addon) ?? false)}
         <label>
           <input
             type="checkbox"

@@ -130,7 +130,7 @@
       </p>
     {/if}
   {:else if spec}
-    {@const controlPlanes = spec.controlPlanes ?? 1}
+    {const controlPlanes = $derived(spec.controlPlanes ?? 1)}
     <p>
       {count(controlPlanes, 'control plane node')} and {count(spec.workers, 'worker node')}{spec.zones
         ? `, in ${count(Math.min(spec.zones, Math.max(spec.workers + 1, controlPlanes)), 'zone')}`

@@ -29,8 +29,8 @@
 
 <ul aria-label="Checks">
   {#each checks as check (check.id)}
-    {@const look = lookOf(check)}
-    {@const { Icon, word } = LOOKS[look]}
+    {const look = $derived(lookOf(check))}
+    {const { Icon, word } = $derived(LOOKS[look])}
     <li class={look}>
       <Icon size={15} role="img" aria-label={word} />
       <div>

@@ -7,7 +7,7 @@
   let { task, result }: { task: TaskView; result: TaskResult } = $props();
 </script>
 
-<div class="card" class:solved={task.isSolved}>
+<div class={['card', { solved: task.isSolved }]}>
   <div class="head">
     <h2>{result.points} of {count(result.maxPoints, 'point')}</h2>
     <span>{task.isSolved ? 'Solved' : `Check ${task.checkCount}`}</span>

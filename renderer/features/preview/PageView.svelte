@@ -12,7 +12,7 @@
 </script>
 
 {#if page.location}
-  {@const { location } = page}
+  {const location = $derived(page.location)}
   <InlineBanner>
     The response redirects to <code>{location}</code>.
     {#snippet actions()}<Button onclick={() => onlink(location)}>Follow</Button>{/snippet}
@@ -27,7 +27,7 @@
 {/if}
 <div class="status">
   <p role="status">
-    <strong class:failed={page.code >= 400}>HTTP {page.code}</strong>
+    <strong class={{ failed: page.code >= 400 }}>HTTP {page.code}</strong>
     {#if page.pod}
       from Pod <button type="button" onclick={() => stage.inspector.select(page.pod)}>{page.pod.name}</button>
     {:else}

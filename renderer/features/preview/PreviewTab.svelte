@@ -44,7 +44,7 @@
 
 <div class="preview">
   {#if preview.target}
-    {@const { id, host, object } = preview.target}
+    {const { id, host, object } = $derived(preview.target)}
     <div class="bar">
       <Select
         label="Preview of"
@@ -73,7 +73,7 @@
     {:else if isSenderGone}
       <InlineBanner>The Pod that sent this page has been deleted. Reload to see what is served now.</InlineBanner>
     {/if}
-    <div class="result" aria-busy={preview.isLoading} class:waiting={!preview.page && !preview.failure}>
+    <div class={['result', { waiting: !preview.page && !preview.failure }]} aria-busy={preview.isLoading}>
       {#if preview.page}
         <PageView page={preview.page} onlink={(href) => preview.follow(href)} />
       {:else if preview.failure}

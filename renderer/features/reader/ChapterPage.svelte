@@ -63,7 +63,7 @@
     {#if block.type === 'exercise'}<Exercise exercise={block} open={unfoldsAll} />
     {:else if block.type === 'question'}<QuizQuestion asked={block} />
     {:else if block.type === 'explanation'}
-      {@const hasFigure = block.blocks.some(({ type }) => type === 'figure')}
+      {const hasFigure = $derived(block.blocks.some(({ type }) => type === 'figure'))}
       <div class="explanation">
         <Fold label="Explanation" note="What happens, and why{hasFigure ? ', with a figure' : ''}" open={unfoldsAll}>
           {#each block.blocks as inner, place (place)}<TextBlock block={inner} />{/each}

@@ -38,7 +38,7 @@
       <p>{title}</p>
       <ul>
         {#each pages as page (page.link)}
-          {@const isOpen = page.link === current}
+          {const isOpen = $derived(page.link === current)}
           <li {@attach isOpen && keepInView}>
             <Link to={page.link} aria-current={isOpen ? 'page' : undefined}>{page.title}</Link>
             {#if isOpen && sections.length > 0}

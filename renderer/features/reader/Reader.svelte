@@ -103,7 +103,7 @@
       <Button kind="quiet" onclick={goBack}><ArrowLeft size={16} />Back</Button>
       <span></span>
       {#if reading && page}
-        {@const { id } = reading}
+        {const { id } = $derived(reading)}
         {#key reading}<Find within={page} bind:this={find} />{/key}
         <UnfoldAll bind:isOn={reader.unfoldsAll} />
         <Button kind="primary" onclick={() => onopen(id)}>Do this chapter</Button>

@@ -98,8 +98,8 @@
         <Loading />
       {:then entry}
         {#if entry}
-          {@const { chapter } = entry}
-          {@const match = chosenHit?.id === entry.id ? chosenHit.passage : undefined}
+          {const { chapter } = $derived(entry)}
+          {const match = $derived(chosenHit?.id === entry.id ? chosenHit.passage : undefined)}
           <p class="section">{entry.section}</p>
           <h3>{entry.title}</h3>
           {#if entry.id === 'your-cluster'}<p><Button onclick={onguide}>Open your cluster’s guide…</Button></p>{/if}

@@ -54,10 +54,10 @@
 
 {#if frame && chart}
   <!-- Like the recorded times, this counts from the scenario's first action. -->
-  {@const afterMs = frame.at - (chart.marks.find(({ kind }) => kind === 'command')?.at ?? chart.from)}
-  {@const time = `${afterMs < 0 ? '−' : ''}${elapsed(Math.abs(afterMs))}`}
+  {const afterMs = $derived(frame.at - (chart.marks.find(({ kind }) => kind === 'command')?.at ?? chart.from))}
+  {const time = $derived(`${afterMs < 0 ? '−' : ''}${elapsed(Math.abs(afterMs))}`)}
   <section aria-label="Replay of the rehearsal">
-    <p role="status" class:failure={frame.hasFailure} title={frame.caption}>{frame.caption}</p>
+    <p role="status" class={{ failure: frame.hasFailure }} title={frame.caption}>{frame.caption}</p>
     <Button kind="quiet" title={isPlaying ? 'Pause the replay' : 'Play the replay'} onclick={toggle}>
       {#if isPlaying}<Pause size={14} />{:else}<Play size={14} />{/if}
     </Button>

@@ -22,7 +22,7 @@
   <div class="words">
     <h3>{title}</h3>
     {#if result?.chapter && result.chapter !== session.id}
-      {@const command = `lab open ${result.chapter}`}
+      {const command = $derived(`lab open ${result.chapter}`)}
       <button type="button" title="Type in the terminal: {command}" onclick={() => terminals.type(command)}>
         Learn the fix
       </button>
@@ -42,7 +42,7 @@
   </div>
   <div>
     {#if result?.chart}
-      {@const marks = result.chart.marks.filter(({ kind }) => kind === 'command')}
+      {const marks = $derived(result.chart.marks.filter(({ kind }) => kind === 'command'))}
       <RequestChart chart={{ ...result.chart, marks }} colorOf={() => 'var(--accent)'} />
     {/if}
   </div>

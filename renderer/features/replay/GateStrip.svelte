@@ -16,7 +16,7 @@
 </script>
 
 {#snippet arrow(isTaken: boolean)}
-  <svg class="arrow" class:taken={isTaken} width="12" height="10" aria-hidden="true">
+  <svg class={['arrow', { taken: isTaken }]} width="12" height="10" aria-hidden="true">
     <path class="line" d="M0 5h6" /><path class="head" d="M5 1l7 4-7 4z" />
   </svg>
 {/snippet}
@@ -25,15 +25,14 @@
   {#if showsAll}
     <div class="sender">
       <span class="view-title" title={scene.sender}>{scene.sender}</span>
-      {#if scene.answer}<span class="view-caption" class:failure={scene.isFailure}>{scene.answer}</span>{/if}
+      {#if scene.answer}<span class={['view-caption', { failure: scene.isFailure }]}>{scene.answer}</span>{/if}
     </div>
     {@render arrow(true)}
   {/if}
   {#each gates as gate, index (gate.name)}
     {#if index > 0}{@render arrow(isReached(gate))}{/if}
     <div
-      class="gate {gate.state}"
-      class:warned={gate.hasWarned}
+      class={['gate', gate.state, { warned: gate.hasWarned }]}
       role="note"
       aria-label="{gate.title}: {gate.state}"
       title={gate.caption}

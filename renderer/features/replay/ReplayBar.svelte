@@ -69,7 +69,7 @@
         data-source={source}
         aria-live="off"
         bind:clientWidth={null, inNextFrame((pixels) => (width = pixels))}
-        class:long={(sentence.length + origin.length) * LETTER_WIDTH > width}
+        class={{ long: (sentence.length + origin.length) * LETTER_WIDTH > width }}
         title={sentence}
       >
         <span class="sentence">

@@ -38,9 +38,7 @@
 </script>
 
 <div
-  class="scrubber"
-  class:dense={count > 40}
-  class:unlabelled={!labelsFit && !current}
+  class={['scrubber', { dense: count > 40, unlabelled: !labelsFit && !current }]}
   bind:this={element}
   bind:clientWidth={width}
   role="slider"
@@ -56,22 +54,23 @@
 >
   {#each segments as segment (segment.ticks[0]?.position)}
     <div
-      class="segment"
-      class:current={segment === current}
+      class={['segment', { current: segment === current }]}
       data-part={segment.part}
       style:flex-grow={segment.ticks.length}
     >
       <div class="ticks">
         {#each segment.ticks as tick (tick.position)}
           <i
-            class:reached={position < 0 || tick.position <= position}
-            class:here={tick.position === position}
-            class:ghost={tick.isGhost}
-            class:problem={tick.isProblem}
+            class={{
+              reached: position < 0 || tick.position <= position,
+              here: tick.position === position,
+              ghost: tick.isGhost,
+              problem: tick.isProblem,
+            }}
           ></i>
         {/each}
       </div>
-      {#if labelsFit || segment === current}<span class:lone={!labelsFit} class:late={position > count / 2}>
+      {#if labelsFit || segment === current}<span class={{ lone: !labelsFit, late: position > count / 2 }}>
           {segment.label}
         </span>{/if}
     </div>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ACTS, type Act } from '../../../app/contracts/explain/frame.ts';
 import { LiveQueue, MAX_LAG_MS } from './live-queue.ts';
@@ -24,12 +24,12 @@ test('a burst keeps the hops that move the Pod', () => {
   expect(shown.map(({ index }) => acts[index])).toEqual(['request', 'store', 'bind', 'deliver', 'run']);
 });
 
-test('the picture stays in order, ends on the newest frame, and lags by two seconds at most', () => {
+test('the picture stays in order, ends on the newest frame, and lags by two seconds at most', async () => {
   const steps = fc.array(fc.record({ act: fc.constantFrom(...ACTS), gap: fc.oneof(fc.constant(0), fc.nat(1_500)) }), {
     minLength: 1,
     maxLength: 60,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (gaps) => {
       let time = 0;
       const arrivals = gaps.map(({ act, gap }) => ({ act, at: (time += gap) }));

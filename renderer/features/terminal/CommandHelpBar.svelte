@@ -71,10 +71,9 @@
 
 <div role="status" aria-label="Help with the last command">
   {#if shown}
-    {@const { explanation, cause, fix, location, topic, unsavedFile } = shown}
+    {const { explanation, cause, fix, location, topic, unsavedFile } = $derived(shown)}
     <div
-      class="help"
-      class:above={height + MARGINS > spareHeight}
+      class={['help', { above: height + MARGINS > spareHeight }]}
       bind:offsetHeight={null, inNextFrame((pixels) => (height = pixels))}
     >
       <div class="advice">

@@ -48,7 +48,7 @@
   }
 </script>
 
-<div class="reader" class:wraps role="dialog" aria-label="Output of the last command" tabindex="-1" {onkeydown}>
+<div class={['reader', { wraps }]} role="dialog" aria-label="Output of the last command" tabindex="-1" {onkeydown}>
   <div class="head">
     <code title={output.command}>{output.command}</code>
     {#if page}<Find within={page} subject="output" bind:this={find} />{/if}

@@ -161,7 +161,7 @@
   </InlineBanner>
 {/if}
 {#if connection.copyRequest !== undefined}
-  {@const text = connection.copyRequest}
+  {const text = $derived(connection.copyRequest)}
   <InlineBanner>
     {@render whose()}
     A program wants to copy {text.length} characters to your clipboard:

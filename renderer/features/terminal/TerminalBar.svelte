@@ -25,8 +25,7 @@
 </script>
 
 <div
-  class="bar"
-  class:plain={isPlain}
+  class={['bar', { plain: isPlain }]}
   bind:clientWidth={width}
   style:--fade-left="min(32px, {hiddenPixels.left}px)"
   style:--fade-right="min(32px, {hiddenPixels.right}px)"

@@ -96,11 +96,10 @@
 </script>
 
 <div
-  class="pane"
-  class:hidden={tab !== terminals.activeTab}
-  class:last={tab.at(-1) === model}
-  class:remote={isRemote}
-  class:beside={tab[0] !== model}
+  class={[
+    'pane',
+    { hidden: tab !== terminals.activeTab, last: tab.at(-1) === model, remote: isRemote, beside: tab[0] !== model },
+  ]}
   style:left="{(100 * tab.indexOf(model)) / tab.length}%"
   style:width="{100 / tab.length}%"
   role="region"

@@ -103,7 +103,7 @@
   <div class="panes" onfocusin={({ target }) => target === active?.view.terminal.textarea && (reading = undefined)}>
     {#if isEntered}
       {#each terminals.all as model (model)}
-        {@const tab = terminals.tabs.find((tab) => tab.includes(model)) ?? [model]}
+        {const tab = $derived(terminals.tabs.find((tab) => tab.includes(model)) ?? [model])}
         <TerminalPane
           {model}
           {tab}

@@ -112,7 +112,7 @@
       {busy ? 'Going back…' : 'Go back to here'}
     </Button>
     {#if past?.undo}
-      {@const { id, revision } = past.undo}
+      {const { id, revision } = $derived(past.undo)}
       <Button disabled={busy} title="Return to revision {revision}" onclick={() => go({ snapshot: id })}>
         <Undo2 size={14} /> Return to rev {revision}
       </Button>

@@ -21,8 +21,8 @@
 </script>
 
 {#each predictions as prediction (prediction.id)}
-  {@const { title, pair, result, score, unread } = prediction}
-  {@const chapter = result === 'miss' ? unread.at(-1) : undefined}
+  {const { title, pair, result, score, unread } = $derived(prediction)}
+  {const chapter = $derived(result === 'miss' ? unread.at(-1) : undefined)}
   <HomeRow
     {title}
     description={descriptionOf(prediction)}

@@ -137,7 +137,7 @@
   intro={round.mode === 'placement' && rep.number === 1 ? PLACEMENT_INTRO : undefined}
   bind:scroller
 >
-  <div class="statement" class:ended={hasEnded}>
+  <div class={['statement', { ended: hasEnded }]}>
     <Html html={rep.statement} files={rep.files} onedit={edit} />
     {#if question && hasEnded}<p><Html inline html={question.prompt} /></p>{/if}
   </div>

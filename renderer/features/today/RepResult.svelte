@@ -72,7 +72,7 @@
 </script>
 
 <section aria-label="Result">
-  <div class="verdict" class:miss={result === 'miss'} class:uncounted={result === 'met'}>
+  <div class={['verdict', { miss: result === 'miss', uncounted: result === 'met' }]}>
     <ResultIcon {result} size={20} />
     <div>
       <div class="line">

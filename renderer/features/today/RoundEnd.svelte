@@ -68,7 +68,7 @@
 {/snippet}
 
 <div class="scroller">
-  <div class="page" class:asking={asksForGoal}>
+  <div class={['page', { asking: asksForGoal }]}>
     <div>
       <p class="eyebrow">
         {endsFirstHour ? 'Your first session is complete' : isPlacement ? 'Placement' : isWhatIf ? 'What if' : 'Today'}

@@ -70,8 +70,8 @@
       <HomeSection {title} detail={playedIn(own)}>
         <div class="pairs">
           {#each own as situation (situation.id)}
-            {@const { id, result, score, unread } = situation}
-            <div class:ahead={!result && unread.length > 0}>
+            {const { id, result, score, unread } = $derived(situation)}
+            <div class={{ ahead: !result && unread.length > 0 }}>
               <HomeRow
                 title={situation.title}
                 description={descriptionOf(situation)}

@@ -121,7 +121,7 @@
       {#if uncounted}<p class="note">{UNCOUNTED_WORDS[uncounted]}</p>{/if}
       {#if result}<SituationResult {situation} {result} />{/if}
       <Transcript lines={result ? situation.repairLines : situation.lines} />
-      <p class="note" class:good={phase === 'repaired'}>
+      <p class={['note', { good: phase === 'repaired' }]}>
         <Prose text={PHASE_WORDS[phase]} />
         {#if newAddress}Their old address is gone for good, so Orrery now sends them to the Service at {newAddress}.{/if}
       </p>

@@ -70,7 +70,7 @@
   </div>
 </div>
 {#if chosen}
-  {@const { chapter } = chosen}
+  {const { chapter } = $derived(chosen)}
   <SkillDialog
     {today}
     {onopen}

@@ -12,7 +12,7 @@
 <div class="week">
   <span class="days" role="img" aria-label="Practised on: {practiced.join(', ') || 'no day yet'}">
     {#each week as { isPracticed, isToday }, index (index)}
-      <span class="day" class:practiced={isPracticed} class:today={isToday} title={DAYS[index]}>
+      <span class={['day', { practiced: isPracticed, today: isToday }]} title={DAYS[index]}>
         {#if isPracticed}<Check size={13} strokeWidth={3} />{:else}{DAYS[index]?.[0]}{/if}
       </span>
     {/each}

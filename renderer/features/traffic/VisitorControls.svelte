@@ -45,9 +45,9 @@
   {#if stage.request ?? view.request}<Button onclick={showVisitors}>Show visitors</Button>
   {:else if view.target && view.state === 'unavailable'}{@render targetChoice(view.target)}
   {:else if view.target}
-    {@const { target } = view}
-    {@const sender = target.from?.includes('/') ? `Pod ${target.from.split('/')[1]}` : 'Visitors'}
-    {@const name = `${sender} to ${options.find(({ value }) => value === target.to)?.label ?? target.to}`}
+    {const target = $derived(view.target)}
+    {const sender = $derived(target.from?.includes('/') ? `Pod ${target.from.split('/')[1]}` : 'Visitors')}
+    {const name = $derived(`${sender} to ${options.find(({ value }) => value === target.to)?.label ?? target.to}`)}
     <Switch on={isOn} label="Visitors" onchange={(on) => set(target, on)} />
     <Popover.Root bind:open={isOpen}>
       <Popover.Trigger class="ui-trigger" aria-label="Options: {name}">

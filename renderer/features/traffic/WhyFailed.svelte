@@ -38,7 +38,7 @@
       >
         <div class="why" aria-live="polite">
           {#if answer?.causes}
-            {@const [symptom, ...causes] = answer.causes}
+            {const [symptom, ...causes] = $derived(answer.causes)}
             <strong>{symptom?.summary ?? 'No recent request failed.'}</strong>
             <CauseChain {causes} lastLabel="Cause" />
             {#if answer.commands?.length}<p class="note">Find this yourself</p>{/if}

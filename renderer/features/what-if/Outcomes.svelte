@@ -17,9 +17,9 @@
   <thead><tr><td></td><th scope="col">You said</th><th scope="col">Observed</th></tr></thead>
   <tbody>
     {#each questions as { label }, index (label)}
-      {@const said = prediction[index]}
-      {@const value = observed?.[index]?.value}
-      {@const isJudged = value !== undefined && said !== undefined}
+      {const said = $derived(prediction[index])}
+      {const value = $derived(observed?.[index]?.value)}
+      {const isJudged = $derived(value !== undefined && said !== undefined)}
       <tr class={isJudged ? (said === value ? 'right' : 'missed') : undefined}>
         <th scope="row">{label}</th>
         <td>

@@ -15,7 +15,7 @@
   <fieldset>
     <legend><Prose text={ask} /></legend>
     {#each [...options, null] as option (option)}
-      <label class:unsure={option === null}>
+      <label class={{ unsure: option === null }}>
         <input
           type="radio"
           name="{id}-{index}"

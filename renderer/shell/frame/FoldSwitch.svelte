@@ -12,7 +12,7 @@
   );
 </script>
 
-<div class:rail={isFolded}>
+<div class={{ rail: isFolded }}>
   {#if isFolded}<h1 class="visually-hidden">Playground</h1>{/if}
   <button type="button" {title} aria-label={title} onclick={ontoggle}>
     {#if isFolded}<PanelLeftOpen size={16} />{:else}<PanelLeftClose size={16} />{title}{/if}

@@ -47,9 +47,7 @@
   {@render text()}
 </div>
 {#if details}<div
-    class="pane-content details"
-    class:under-text={keepsText}
-    class:brief={isBrief}
+    class={['pane-content details', { 'under-text': keepsText, brief: isBrief }]}
     tabindex="-1"
     {@attach returnsFocus(() => commands.run('terminal.focus'))}
   >

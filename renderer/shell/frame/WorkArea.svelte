@@ -67,7 +67,7 @@
 
 <svelte:window bind:innerHeight={windowHeight} />
 
-<div class="work" class:with-editor={leader === 'editor'} style:--band-height="{BAND_HEIGHT}px">
+<div class={['work', { 'with-editor': leader === 'editor' }]} style:--band-height="{BAND_HEIGHT}px">
   <PaneGroup direction="vertical" {onLayoutChange}>
     <Pane
       class={['stack', { 'band-alone': isBandAlone }]}
@@ -77,8 +77,7 @@
       bind:this={upperPane}
     >
       <div
-        class="pane-content"
-        class:above-editor={leader === 'editor'}
+        class={['pane-content', { 'above-editor': leader === 'editor' }]}
         style:--map-height="{mapHeight}px"
         tabindex="-1"
         hidden={!hasMap}

@@ -15,7 +15,7 @@
   }
 </script>
 
-<div class:alone={stage.step.heldBack.includes('band') && note}>
+<div class={{ alone: stage.step.heldBack.includes('band') && note }}>
   {#if note}<span class="view-caption">{note}</span>{/if}
   <button type="button" class="ui-trigger" onclick={unfold}>Show map</button>
 </div>

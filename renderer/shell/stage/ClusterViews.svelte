@@ -162,15 +162,15 @@
   />
 {/snippet}
 
-<div class="views" class:on-ground={view.id === 'architecture'} bind:clientWidth={width}>
+<div class={['views', { 'on-ground': view.id === 'architecture' }]} bind:clientWidth={width}>
   {#if !isBand}
     <div class="toolbar">
       {#if !view.page}{@render controls()}{/if}
       <ViewTabs />
     </div>
   {/if}
-  <div class="middle" class:band={isBand}>
-    <div id="stage-picture" class="picture" class:undimmed={isUndimmed} bind:this={element}>
+  <div class={['middle', { band: isBand }]}>
+    <div id="stage-picture" class={['picture', { undimmed: isUndimmed }]} bind:this={element}>
       <div
         class="view"
         bind:clientWidth={null, inNextFrame((pixels) => (size.width = pixels))}

@@ -26,8 +26,8 @@
 
 <div role="group" aria-label="Overlays">
   {#each switches as { id, label } (id)}
-    {@const Icon = isCompact ? ICONS[id] : undefined}
-    {@const isWithheld = withheld.includes(id)}
+    {const Icon = $derived(isCompact ? ICONS[id] : undefined)}
+    {const isWithheld = $derived(withheld.includes(id))}
     <button
       type="button"
       aria-label={label}

@@ -161,7 +161,7 @@
 </script>
 
 <div class="stage">
-  <div class:beside-past={stage.playback.looksBack} id="stage-view" role="group" aria-label={view.label}>
+  <div class={{ 'beside-past': stage.playback.looksBack }} id="stage-view" role="group" aria-label={view.label}>
     <ViewGuard><ClusterViews {context} {view} /></ViewGuard>
   </div>
   {#if stage.playback.looksBack && hasOwnClock}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isMapFolded, nextRoom, OPENING_ROOM, type RoomEvent } from './next-room.ts';
 
@@ -85,11 +85,11 @@ test('a search folds the map in a window of any size', () => {
   ]);
 });
 
-test('the band never stands in an empty pane', () => {
+test('the band never stands in an empty pane', async () => {
   const words = Object.values(CASES).flatMap((script) => script.replaceAll(/>\w+/g, '').split(' '));
   const property = fc.property(fc.array(fc.constantFrom(...new Set(words))), (script) => {
     const room = script.map(eventOf).reduce(nextRoom, OPENING_ROOM);
     expect(room.leader === 'map' && isMapFolded(room)).toBe(false);
   });
-  fc.assert(property, { seed: 1, numRuns: 2_000 });
+  await fc.assert(property, { seed: 1, numRuns: 2_000 });
 });

@@ -1,13 +1,12 @@
 import 'reflect-metadata';
-import { webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
 import { expect, test } from 'vitest';
 import { objectOf, whyAbout } from '../testing.ts';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
-x509.cryptoProvider.set(webcrypto as never);
-const keys = await webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
-const key = x509.PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey), 'PRIVATE KEY');
+x509.cryptoProvider.set(crypto);
+const keys = await crypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
+const key = x509.PemConverter.encode(await crypto.subtle.exportKey('pkcs8', keys.privateKey), 'PRIVATE KEY');
 
 /** Its common name is shop.test. */
 async function pairFor(...names: string[]) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { StoredObject } from '../registry/stored-object.ts';
 import { ResourceCache } from './resource-cache.ts';
@@ -13,11 +13,11 @@ const pod = (name: string, nodeName: string): StoredObject =>
 const nodeOf = (value: StoredObject): string =>
   (value.object as unknown as { spec: { nodeName: string } }).spec.nodeName;
 
-test('the index of a field says what a walk over all objects would, whatever happened since it was first asked', () => {
+test('the index of a field says what a walk over all objects would, whatever happened since it was first asked', async () => {
   const name = fc.constantFrom('a', 'b', 'c', 'd');
   const node = fc.constantFrom('', 'worker-1', 'worker-2');
   const step = fc.oneof(fc.record({ put: name, node }), fc.record({ remove: name }), fc.record({ ask: node }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), node, (steps, last) => {
       const cache = new ResourceCache('/registry/pods/', (value) => nodeOf(value), { now: () => 0, compacted: 0 });
       let revision = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withoutKeys } from '../../durability/exported-image.ts';
 import { Timeline } from '../../durability/timeline.ts';
@@ -74,9 +74,9 @@ const CHANGES: Record<string, (files: FileSystem, one: string, other: string, si
   chown: (files, one) => files.changeOwner(one, now, undefined, false),
 };
 
-it('restores any tree as it was, and leaves no record behind when it is removed', () => {
+it('restores any tree as it was, and leaves no record behind when it is removed', async () => {
   const step = fc.tuple(fc.constantFrom(...Object.keys(CHANGES)), path, path, size, size, fc.nat(5));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 25, maxLength: 40 }), (steps) => {
       let disk = open();
       for (const [name, one, other, length, position, then] of steps) {

@@ -1,6 +1,5 @@
 // Approving, signing and cleaning, one after the other.
 import 'reflect-metadata';
-import { webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { CertificateSigningRequest, Stored } from '../../../contracts/k8s/index.ts';
@@ -20,10 +19,10 @@ beforeEach(async () => {
   admin = as('kubernetes-admin', 'system:masters');
   await cluster.clock.advance(1_000);
   const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
-  const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+  const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
   const made = await x509.Pkcs10CertificateRequestGenerator.create(
     { name: 'CN=system:node:worker-9,O=system:nodes', keys, signingAlgorithm: algorithm },
-    webcrypto as never,
+    crypto,
   );
   request = Buffer.from(made.toString('pem')).toString('base64');
 });

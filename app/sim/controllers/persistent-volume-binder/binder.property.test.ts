@@ -1,5 +1,5 @@
 // Whatever the order of events, and wherever the binder is stopped and started: claims and volumes end in consistent pairs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createTestApiServer } from '../../apiserver/testing.ts';
 import { ApiClient } from '../../client/api-client.ts';
@@ -114,5 +114,5 @@ async function live(steps: readonly Step[]): Promise<void> {
 const RUNS = Number(process.env['RUNS'] ?? 8);
 
 it('claims and volumes settle in consistent pairs', { timeout: RUNS * 2_000 + 30_000 }, async () => {
-  await fc.assert(fc.asyncProperty(fc.array(step, { minLength: 2, maxLength: 14 }), live), { numRuns: RUNS, seed: 4 });
+  await fc.assert(fc.property(fc.array(step, { minLength: 2, maxLength: 14 }), live), { numRuns: RUNS, seed: 4 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clone, deepFreeze } from '../objects.ts';
 import type { FieldSchema, Schemas, TypeSchema } from '../schema.ts';
@@ -204,12 +204,12 @@ describe('JSON patch', () => {
 });
 
 describe('merge patch', () => {
-  it('is idempotent and leaves its inputs alone (property)', () => {
+  it('is idempotent and leaves its inputs alone (property)', async () => {
     const json = fc.letrec((tie) => ({
       value: fc.oneof({ depthSize: 'small' }, fc.integer(), fc.string(), fc.constant(null), tie('object')),
       object: fc.dictionary(fc.constantFrom('a', 'b', 'c'), tie('value'), { maxKeys: 3 }),
     })).object;
-    fc.assert(
+    await fc.assert(
       fc.property(json, json, (document, patch) => {
         const once = applyMergePatch(deepFreeze(clone(document)), deepFreeze(clone(patch)));
         expect(applyMergePatch(once, patch)).toEqual(once);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SeededRandom, VirtualClock } from '../../../base/clock/index.ts';
 import type { Node, Pod, Stored } from '../../../contracts/k8s/index.ts';
@@ -121,9 +121,9 @@ function decide(steps: readonly Step[], plugins: readonly Plugin[]): Decision[] 
   });
 }
 
-it('decides as if it had asked every node anew', () => {
+it('decides as if it had asked every node anew', async () => {
   const forgetful = defaultPlugins.map(({ sign: _, ...plugin }): Plugin => plugin);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 10, maxLength: 60 }), (steps) => {
       expect(decide(steps, defaultPlugins)).toEqual(decide(steps, forgetful));
     }),

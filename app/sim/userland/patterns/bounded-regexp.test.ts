@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BoundedRegExp } from './bounded-regexp.ts';
 
@@ -8,7 +8,7 @@ const repeated = fc
   .map((parts) => parts.join(''));
 const unit = fc.oneof(repeated, fc.constantFrom('^', '$', '|', '\\b', '(?=a)', '(?<!b)'));
 
-it('replaces and splits as the native engine does', () => {
+it('replaces and splits as the native engine does', async () => {
   const texts = fc.string({ unit: fc.constantFrom('a', 'A', 'b', ' ') });
   const property = fc.property(
     fc.string({ unit, maxLength: 5 }),
@@ -19,7 +19,7 @@ it('replaces and splits as the native engine does', () => {
       expect(results(new BoundedRegExp(source, flags))).toEqual(results(new RegExp(source, flags)));
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 2_000 });
+  await fc.assert(property, { seed: 1, numRuns: 2_000 });
 });
 
 it.each(['^([a-z]+ ?)*$', '(a*)*b', '(a|aa)+$', '.*.*.*.*b'])('answers %s within the budget', (source) => {

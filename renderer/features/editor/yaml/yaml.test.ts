@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiSchema, KindSchema } from '../../../../app/contracts/ipc/schemas.ts';
 import { completionsAt } from './completion.ts';
@@ -93,7 +93,7 @@ test.each([
 
 test('any half-typed text gives positions inside it', async () => {
   const piece = fc.constantFrom(...'\n|  |- |: |{|}|[|]|"|*a|&a |? |---|name|,|!!set |!!omap '.split('|'));
-  const property = fc.asyncProperty(fc.array(piece), fc.nat(CONTAINER.length), async (pieces, at) => {
+  const property = fc.property(fc.array(piece), fc.nat(CONTAINER.length), async (pieces, at) => {
     const text = CONTAINER.slice(0, at) + pieces.join('') + CONTAINER.slice(at);
     for (const { from, to } of await findProblems(text, source)) expect(from <= to && to <= text.length).toBe(true);
     expect((await completionsAt(text, at, source)).from).toBeLessThanOrEqual(at);

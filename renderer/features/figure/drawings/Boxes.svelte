@@ -8,8 +8,8 @@
 </script>
 
 {#snippet boxes(box: Box)}
-  {@const { inside = [], below = [] } = box}
-  <div class="box" class:parent={below.length > 0 && inside.length === 0} data-tone={box.tone}>
+  {const { inside = [], below = [] } = $derived(box)}
+  <div class={['box', { parent: below.length > 0 && inside.length === 0 }]} data-tone={box.tone}>
     <span class="name"><Words text={box.label} /></span>
     {#each box.detail as line, index (index)}<span class="detail">{line}</span>{/each}
     {#if box.text}<span class="text"><Words text={box.text} /></span>{/if}

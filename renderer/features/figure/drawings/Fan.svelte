@@ -5,7 +5,7 @@
 
 <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true" data-tone={tone}>
   {#each linked as isLinked, index (index)}
-    {@const x = ((index + 0.5) / linked.length) * 100}
+    {const x = $derived(((index + 0.5) / linked.length) * 100)}
     {#if isLinked}<path d="M50 0C50 7 {x} 2 {x} 10" />{/if}
   {/each}
 </svg>

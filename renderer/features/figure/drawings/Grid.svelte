@@ -20,8 +20,8 @@
         <th scope="row"><Words text={label} /></th>
         {#each cells as cell, column (column)}
           {#if typeof cell === 'string'}
-            {@const text = lookUp(drawing.words, cell) ?? cell}
-            {@const tone = lookUp(drawing.tones, text) ?? 'quiet'}
+            {const text = $derived(lookUp(drawing.words, cell) ?? cell)}
+            {const tone = $derived(lookUp(drawing.tones, text) ?? 'quiet')}
             <td data-tone={tone} class="word">
               {#if SIGNS[tone]}<span class="sign" aria-hidden="true">{SIGNS[tone]}</span>{/if}<Words {text} />
             </td>

@@ -16,7 +16,7 @@
 <Fan linked={drawing.items.map(({ matches }) => matches)} tone="accent" />
 <ul>
   {#each drawing.items as { shape, label, detail, matches, state }, index (index)}
-    {@const tone = lookUp(drawing.tones, state) ?? (matches ? 'accent' : 'quiet')}
+    {const tone = $derived(lookUp(drawing.tones, state) ?? (matches ? 'accent' : 'quiet'))}
     <li data-tone={tone}>
       <Shape {shape} size={40} mark={MARK_OF[tone] ?? (matches ? 'ready' : undefined)} />
       <span class="visually-hidden">{matches ? 'Matches' : 'Does not match'}:</span>

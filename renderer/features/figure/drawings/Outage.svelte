@@ -11,9 +11,9 @@
 
 <div class="outage">
   {#each GROUPS as { title, isWorking, Icon } (title)}
-    {@const names = Object.keys(works).filter((name) => works[name] === isWorking)}
+    {const names = $derived(Object.keys(works).filter((name) => works[name] === isWorking))}
     {#if names.length > 0}
-      <div class="group" class:working={isWorking}>
+      <div class={['group', { working: isWorking }]}>
         <b>{title}</b>
         <ul aria-label={title}>
           {#each names as name (name)}<li><Icon size={13} strokeWidth={3} color="var(--tone)" />{name}</li>{/each}

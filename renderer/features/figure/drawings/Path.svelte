@@ -8,8 +8,8 @@
 
 <ol>
   {#each drawing.stops as { label, detail, via, tone, fails }, index (index)}
-    {@const isMissed = end >= 0 && index > end}
-    <li class:missed={isMissed}>
+    {const isMissed = $derived(end >= 0 && index > end)}
+    <li class={{ missed: isMissed }}>
       {#if index > 0}<div class="via"><Words text={via} /></div>{/if}
       <div class="box" data-tone={index === end ? 'bad' : isMissed ? 'quiet' : tone}>
         <span class="name"><Words text={label} /></span>

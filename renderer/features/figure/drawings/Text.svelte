@@ -42,10 +42,9 @@
 {#snippet words(text: string)}{#each text.split(FLAG) as part, index (index)}{#if index % 2 === 1}<span class="flag">{part}</span>{:else}{part}{/if}{/each}{/snippet}
 
 <!-- prettier-ignore -->
-{#snippet piece(shown: TextPiece, isNumbered: boolean)}{@const { text, note, link } = shown}{#if link !== undefined}<wbr /><mark
+{#snippet piece(shown: TextPiece, isNumbered: boolean)}{const { text, note, link } = $derived(shown)}{#if link !== undefined}<wbr /><mark
       {...focusable(shown)}
-      class="link"
-      class:pointed={pointed === link}
+      class={['link', { pointed: pointed === link }]}
       data-tone={LINK_TONES[link]}
       style:text-decoration-style={LINK_LINES[link]}
       onpointerenter={() => (pointed = link)}
@@ -58,8 +57,8 @@
     {#if pieces.length === 0}
       <div class="gap" role="img" aria-label="Lines left out"></div>
     {:else}
-      {@const isInline = hasInlineNumbers(pieces)}
-      <div class="row" class:command={index === 0 && drawing.command}>
+      {const isInline = $derived(hasInlineNumbers(pieces))}
+      <div class={['row', { command: index === 0 && drawing.command }]}>
         <!-- prettier-ignore -->
         <div class="line" style:--hang="calc({hang} * (1ch + var(--code-spacing)))">{#each pieces as one, place (place)}{@render piece(one, isInline)}{/each}</div>
         {#each isInline ? [] : pieces as { note }, place (place)}

@@ -35,22 +35,22 @@
       <div class="track">
         {#each marks as { at }, index (index)}<i class="moment" style:left={percent(at, ms)}></i>{/each}
         {#each spans as span, index (index)}
-          {@const { from, to, text } = span}
+          {const { from, to, text } = $derived(span)}
           <div
             class="area"
             data-tone={toneOf(text)}
             style:left={percent(from, ms)}
             style:width={percent(to - from, ms)}
           >
-            <span class:visually-hidden={!fits(span)}>{text}</span>
+            <span class={{ 'visually-hidden': !fits(span) }}>{text}</span>
             <span class="visually-hidden">from {timeText(from - zero)} to {timeText(to - zero)}.</span>
           </div>
         {/each}
         {#if requests}
-          {@const { every, results } = requests}
-          {@const failed = results.replaceAll('.', '').length}
+          {const { every, results } = $derived(requests)}
+          {const failed = $derived(results.replaceAll('.', '').length)}
           {#each results.split('') as result, index (index)}
-            <i class="request" class:failed={result !== '.'} style:left={percent((index + 0.5) * every, ms)}></i>
+            <i class={['request', { failed: result !== '.' }]} style:left={percent((index + 0.5) * every, ms)}></i>
           {/each}
           <span class="visually-hidden">{failed} of {results.length} requests fail.</span>
         {/if}

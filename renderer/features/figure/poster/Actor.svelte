@@ -38,7 +38,7 @@
 </script>
 
 {#snippet shape(kind: Glyph['kind'], width: number)}
-  {@const box = { x: x - width / 2, y: y - width / 2, width, height: width }}
+  {const box = $derived({ x: x - width / 2, y: y - width / 2, width, height: width })}
   <svg {...box}>
     <MapGlyph glyph={{ ...box, kind, state: isStopped ? 'stopped' : 'ready' }} hue={id} color={undefined} {shine} />
   </svg>

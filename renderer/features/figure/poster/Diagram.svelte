@@ -40,14 +40,14 @@
 >
   <Shine id={shine} />
   {#each layout.frames as { title, note, noteX, isGroup, ...box } (title)}
-    {@const y = box.y + (isBrief || isGroup ? 21 : 26)}
+    {const y = $derived(box.y + (isBrief || isGroup ? 21 : 26))}
     {#if !isGroup}<rect class="plinth" {...box} y={box.y + 2.5} rx="14" />{/if}
     <rect class={isGroup ? 'group' : 'machine'} {...box} rx="14" />
     <text class="heading" x={box.x + (isBrief ? 10 : 16)} {y}>{title}</text>
     {#if note}<text x={noteX} {y}>{note}</text>{/if}
   {/each}
   {#each layout.places as place, index (index)}
-    {@const part = parts.find(({ id }) => id === place.id)}
+    {const part = $derived(parts.find(({ id }) => id === place.id))}
     <Actor
       {place}
       does={part?.does ?? ACTORS[place.id].does ?? ''}

@@ -36,8 +36,7 @@
     <div class="wide drawing"><Diagram layout={WIDE} {parts} {subject} {onchoose} /></div>
     <div class="narrow drawing"><Diagram layout={NARROW} {parts} {subject} {onchoose} /></div>
     <div
-      class="story"
-      class:peeks={controls && !isFlow(subject)}
+      class={['story', { peeks: controls && !isFlow(subject) }]}
       style:--height="{storyHeight}px"
       bind:clientHeight={storyHeight}
     >

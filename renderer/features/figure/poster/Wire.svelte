@@ -32,7 +32,7 @@
       {line.verb}
     </text>{/if}
   {#each numbers as number, index (number)}
-    {@const x = disc.x + (2 * index + 1 - numbers.length) * radius}
+    {const x = $derived(disc.x + (2 * index + 1 - numbers.length) * radius)}
     <circle cx={x} cy={disc.y} r={radius} />
     <text {x} y={disc.y + 4.5} text-anchor="middle">{number}</text>
   {/each}

@@ -35,7 +35,7 @@
   width={size}
   height={size}
   viewBox="0 0 100 100"
-  class:hollow={!isSolid}
+  class={{ hollow: !isSolid }}
   style:--own="var({hue})"
   aria-hidden="true"
 >

@@ -62,7 +62,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be reachable by keyboard) -->
 <div class="room" role="group" aria-label="Drawing" tabindex="0" bind:this={room} bind:clientHeight={height}>
   {#if scene?.part === 'network' && scene.service && scene.services.length > 1}
-    <div class:corner={!viewOptions.asList}>
+    <div class={{ corner: !viewOptions.asList }}>
       <Select
         label="Shown Service"
         align="start"

@@ -28,10 +28,10 @@
     <div class="label"><b>{scene.proxyName ?? 'kube-proxy'}</b><Said words={proxy.state} /></div>
     <div class="proxy">
       <Emblem of="kube-proxy" size={34} isSolid={proxy.isRunning === true} />
-      {#if isKnown}<i class="writes" class:stopped={isStopped}></i>{/if}
+      {#if isKnown}<i class={['writes', { stopped: isStopped }]}></i>{/if}
     </div>
     <div class="watches">
-      <Said words={watch} />{#if isKnown}<i class="nd-arrow" class:nd-differs={isStopped}></i>{/if}
+      <Said words={watch} />{#if isKnown}<i class={['nd-arrow', { 'nd-differs': isStopped }]}></i>{/if}
     </div>
     <div class="written"><Said words={written} /></div>
   </div>

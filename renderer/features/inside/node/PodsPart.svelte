@@ -22,16 +22,16 @@
   </div>
 {/snippet}
 
-<div class="pods" class:fills={!isUnfolded}>
+<div class={['pods', { fills: !isUnfolded }]}>
   <div class="across top">
     <span class="nd-heading asked-for">Should run here</span>
     {@render actor('kubelet', kubelet)}
-    <div class="cri"><span>CRI</span><i class="nd-arrow" class:nd-failed={isBroken}></i></div>
+    <div class="cri"><span>CRI</span><i class={['nd-arrow', { 'nd-failed': isBroken }]}></i></div>
     {@render actor('containerd', runtime, scene.runtimeName)}
     <span class="nd-heading in-effect">Runs here</span>
   </div>
-  <i class="lane first" class:idle={!kubelet.isRunning}></i>
-  <i class="lane second" class:idle={!runtime.isRunning}></i>
+  <i class={['lane first', { idle: !kubelet.isRunning }]}></i>
+  <i class={['lane second', { idle: !runtime.isRunning }]}></i>
 
   {#each sources as { id, title, note, pods, mirrors, folded } (id)}
     <div class="across source {id}" role="group" aria-label="From {title}">
@@ -43,7 +43,7 @@
           {#if id === 'file'}<File size={16} aria-hidden="true" />
           {:else}<Emblem of="pod" size={16} isSolid={pod.isAsked} />{/if}
           <span class="stack">
-            <span class="nd-line" class:gone={!pod.isAsked} title={pod.label}>{pod.label}</span>
+            <span class={['nd-line', { gone: !pod.isAsked }]} title={pod.label}>{pod.label}</span>
             {#if pod.note}<Said words={pod.note} />{/if}
           </span>
         </div>
@@ -64,7 +64,7 @@
           <Emblem of="pod" size={16} isSolid={false} />
           <span class="stack"><span class="nd-line">{name}</span><Said words={state} /></span>
         </div>
-        <i class="nd-arrow nd-back report" class:nd-differs={state.tone === 'differs'}></i>
+        <i class={['nd-arrow nd-back report', { 'nd-differs': state.tone === 'differs' }]}></i>
       {/each}
     </div>
   {/each}

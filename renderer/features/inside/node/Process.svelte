@@ -9,7 +9,7 @@
 
 {#snippet list(title: string, entries: DrawnProcess['namespaces'], isShared: boolean)}
   {#if entries.length > 0}
-    <div class="box" class:shared={isShared}>
+    <div class={['box', { shared: isShared }]}>
       <span class="nd-quiet">{title}</span>
       <div class="types">
         {#each entries as { type, holds } (type)}<span><b class="nd-mono">{type}</b> {holds}</span>{/each}
@@ -19,7 +19,7 @@
 {/snippet}
 
 {#snippet cgroup(depth: number)}
-  {@const level = cgroups[depth]}
+  {const level = $derived(cgroups[depth])}
   {#if level}
     <div class="box">
       <span class="nd-quiet">of the {level.of}</span>

@@ -13,18 +13,18 @@
     <Emblem of={client?.isPod === false ? 'machine' : 'pod'} size={26} isSolid={client !== undefined} />
     <span class="nd-line caption" title={client?.name}>{client?.name ?? 'a client'}</span>
   </div>
-  <div class="wire dialled" class:taken={client}><span class="nd-mono">{dialled}</span><i class="nd-arrow"></i></div>
+  <div class={['wire dialled', { taken: client }]}><span class="nd-mono">{dialled}</span><i class="nd-arrow"></i></div>
   <div class="emblem">
     <Emblem of="rule" size={40} isSolid={hasRule} /><span class="caption"><Said words={rule} /></span>
   </div>
-  <i class="stem" class:taken={client && branches.length > 0} class:broken={branches.length === 0}></i>
+  <i class={['stem', { taken: client && branches.length > 0, broken: branches.length === 0 }]}></i>
   <div>
     {#each branches as { address, share, route, target, outcome } (address)}
-      {@const isStale = target.tone === 'failed'}
+      {const isStale = $derived(target.tone === 'failed')}
       <div class="branch">
-        <div class="wire" class:taken={outcome}>
+        <div class={['wire', { taken: outcome }]}>
           <span><span class="nd-mono">{address}</span> <span class="nd-quiet share">{share}</span></span>
-          <i class="nd-arrow" class:nd-failed={isStale || outcome?.tone === 'failed'}></i>
+          <i class={['nd-arrow', { 'nd-failed': isStale || outcome?.tone === 'failed' }]}></i>
           <span class="nd-line nd-quiet">{route}</span>
         </div>
         <div class="nd-row">

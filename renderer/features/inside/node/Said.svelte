@@ -5,4 +5,4 @@
   const { words, atEnd = false }: { words: Words; atEnd?: boolean } = $props();
 </script>
 
-<span class="nd-line nd-{words.tone}" class:nd-end={atEnd} title={words.text}>{words.text}</span>
+<span class={['nd-line', `nd-${words.tone}`, { 'nd-end': atEnd }]} title={words.text}>{words.text}</span>

@@ -16,7 +16,7 @@
   const { sandbox, containers, status, label } = $derived(pod);
 </script>
 
-<div class="nd-card sandbox {status.tone}" class:absent={!sandbox} role="group" aria-label="What runs for {label}">
+<div class={['nd-card sandbox', status.tone, { absent: !sandbox }]} role="group" aria-label="What runs for {label}">
   {#if !sandbox}
     <div class="nd-row head"><Said words={status} /></div>
   {:else if containers.length === 0}
@@ -26,10 +26,9 @@
   {:else}
     <div class="nd-row head address">{sandbox}</div>
     {#each containers as { name, id, image, state, isRunning, isInit, probes } (id ?? name)}
-      {@const isOpen = isRunning && name === unfolded}
+      {const isOpen = $derived(isRunning && name === unfolded)}
       <button
-        class="nd-row container"
-        class:absent={!isRunning}
+        class={['nd-row container', { absent: !isRunning }]}
         title="{name}: {image}"
         aria-expanded={isRunning ? isOpen : undefined}
         disabled={!onunfold || !isRunning}
@@ -44,7 +43,7 @@
           <Activity size={13} aria-hidden="true" />{kind} probe
           {#if failures > 0 && threshold <= MAX_PIPS}
             <span class="pips">
-              {#each { length: threshold }, index (index)}<i class:used={index < failures}></i>{/each}
+              {#each { length: threshold }, index (index)}<i class={{ used: index < failures }}></i>{/each}
             </span>
           {/if}
           <Said words={result} atEnd />

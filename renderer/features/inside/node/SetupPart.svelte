@@ -13,7 +13,7 @@
 </script>
 
 {#snippet cell(words: Words, was: string | undefined, isNew = false)}
-  <div class="nd-row cell" class:wraps={was} role="cell">
+  <div class={['nd-row cell', { wraps: was }]} role="cell">
     <Said {words} />
     {#if was}<span class="nd-line nd-quiet" title={was}>before: {was}</span>{/if}
     {#if isNew}<b class="new">new</b>{/if}
@@ -21,8 +21,8 @@
 {/snippet}
 
 {#snippet title({ id, head, isOpen }: DrawnGroup)}
-  {@const Chevron = isOpen ? ChevronDown : ChevronRight}
-  {@const canUnfold = onunfold !== undefined && isOpen !== undefined}
+  {const Chevron = $derived(isOpen ? ChevronDown : ChevronRight)}
+  {const canUnfold = $derived(onunfold !== undefined && isOpen !== undefined)}
   <button class="nd-row" disabled={!canUnfold} aria-expanded={isOpen} onclick={() => onunfold?.(isOpen ? [] : [id])}>
     <Emblem of={id} size={20} isSolid={!head.isAbsent && head.effect.tone !== 'failed'} />
     <b>{head.name}</b>
@@ -31,14 +31,14 @@
 {/snippet}
 
 {#snippet line(row: SetupRow, group?: DrawnGroup)}
-  {@const { name, disk, effect, was, isNew, parent, error } = row}
-  {@const isMarked = was !== undefined || isNew || (!group && pointedAt.includes(name))}
-  <div class="columns line {effect.tone}" class:head={group} class:marked={isMarked} role="row">
-    <div class="label" class:nd-line={!group} class:setting={parent} title={name} role="rowheader">
+  {const { name, disk, effect, was, isNew, parent, error } = $derived(row)}
+  {const isMarked = $derived(was !== undefined || isNew || (!group && pointedAt.includes(name)))}
+  <div class={['columns line', effect.tone, { head: group, marked: isMarked }]} role="row">
+    <div class={['label', { 'nd-line': !group, setting: parent }]} title={name} role="rowheader">
       {#if group}{@render title(group)}{:else}{name.replace(/^authentication\./, '')}{/if}
     </div>
     {@render cell(disk, was?.disk, isNew)}
-    <i class="nd-{effect.tone}" class:nd-arrow={effect.text} aria-hidden="true"></i>
+    <i class={[`nd-${effect.tone}`, { 'nd-arrow': effect.text }]} aria-hidden="true"></i>
     {@render cell(effect, was?.effect)}
     {#if error}<div class="nd-mono error" title={error} role="cell">{error}</div>{/if}
   </div>
@@ -46,8 +46,7 @@
 
 {#if groups.length > 0}
   <div
-    class="setup"
-    class:fills={folded.length + omitted === 0 && groups.some(({ isOpen }) => isOpen !== undefined)}
+    class={['setup', { fills: folded.length + omitted === 0 && groups.some(({ isOpen }) => isOpen !== undefined) }]}
     role="table"
     aria-label="Set-up"
   >
@@ -56,7 +55,7 @@
       <span role="columnheader">On disk</span><i aria-hidden="true"></i><span role="columnheader">In effect</span>
     </div>
     {#each groups as group (group.id)}
-      <div class="nd-card group" class:absent={group.head.isAbsent} role="rowgroup">
+      <div class={['nd-card group', { absent: group.head.isAbsent }]} role="rowgroup">
         {@render line(group.head, group)}
         {#each group.rows as row, index (index)}{@render line(row)}{/each}
       </div>

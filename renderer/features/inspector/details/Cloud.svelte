@@ -31,7 +31,7 @@
           </div>{/each}
         <div class="soft">health check: /healthz on port {balancer.healthCheckPort}</div>
         {#each balancer.targets as { instance, trouble } (instance)}<div class="row">
-            <span class="mono">{instance}</span><span class:good={!trouble} class:bad={trouble}>
+            <span class="mono">{instance}</span><span class={{ good: !trouble, bad: trouble }}>
               {trouble ?? 'healthy'}
             </span>
           </div>{/each}
@@ -45,7 +45,7 @@
       <li>
         <div class="row">
           <span class="mono">{id}</span><span class="soft">{bytes / GIBIBYTE} GiB · {zone}</span><span
-            class:good={instance}
+            class={{ good: instance }}
           >
             {instance ? `attached to ${instance}` : 'not attached'}
           </span>
@@ -60,10 +60,10 @@
   <h3>Instances <small>stop and start them with <span class="mono">lab cloud</span></small></h3>
   <ul>
     {#each instances as { id, address, zone, state } (id)}
-      {@const route = routes.find(({ instance }) => instance === id)}
+      {const route = $derived(routes.find(({ instance }) => instance === id))}
       <li>
         <div class="row">
-          <span class="mono">{id}</span><span class:good={state === 'running'} class:bad={state !== 'running'}>
+          <span class="mono">{id}</span><span class={{ good: state === 'running', bad: state !== 'running' }}>
             {state}
           </span>
         </div>

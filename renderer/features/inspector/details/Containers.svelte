@@ -15,11 +15,15 @@
   <ul>
     {#each learnersFirst(sandboxes, ({ pod }) => pod) as sandbox (sandbox.id)}
       {#each sandbox.containers as { id, name, state, image, process } (id)}
-        {@const facts = [image, process && `PID ${process.pid}`, process?.memoryBytes && bytes(process.memoryBytes)]}
+        {const facts = $derived([
+          image,
+          process && `PID ${process.pid}`,
+          process?.memoryBytes && bytes(process.memoryBytes),
+        ])}
         <li>
           <div class="row">
             <span class="mono">{sandbox.pod.split('/')[1]} · {name}</span>
-            <span class="soft" class:good={state === 'running'}>{state}</span>
+            <span class={['soft', { good: state === 'running' }]}>{state}</span>
           </div>
           <div class="soft">{facts.filter(Boolean).join(' · ')}</div>
         </li>
@@ -29,7 +33,7 @@
   <h3>Images</h3>
   <ul>
     {#each images as { name, receivedBytes, sizeBytes }, index (index)}
-      {@const amounts = [receivedBytes, sizeBytes].filter((amount) => amount !== undefined)}
+      {const amounts = $derived([receivedBytes, sizeBytes].filter((amount) => amount !== undefined))}
       <li class="row"><span class="mono">{name}</span><span class="soft">{amounts.map(bytes).join(' of ')}</span></li>
     {/each}
   </ul>

@@ -45,7 +45,7 @@
       <li>
         <div class="row">
           <span class="mono">{loop.name}</span>
-          <span class="soft" class:warn={loop.running && loop.retrying > 0} class:bad={!loop.running && !loop.leftOut}>
+          <span class={['soft', { warn: loop.running && loop.retrying > 0, bad: !loop.running && !loop.leftOut }]}>
             {doing(loop)}
           </span>
           {#if !loop.leftOut}<PowerButton id="{manager}/{loop.name}" name={loop.name} isRunning={loop.running} />{/if}

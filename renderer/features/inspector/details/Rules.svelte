@@ -48,7 +48,7 @@
             <span class="mono">{rule.address === '' ? 'any address of this node' : rule.address}:{rule.port}</span>
             <span class="soft">
               {rule.service} · {rule.protocol} ·
-              <span class:bad={rule.drop || rule.endpoints.length === 0}>{outcome(rule)}</span>
+              <span class={{ bad: rule.drop || rule.endpoints.length === 0 }}>{outcome(rule)}</span>
             </span>
             <ChevronRight size={14} />
           </summary>
@@ -73,7 +73,7 @@
           {#if traced?.key === keyOf(rule)}
             <ol>
               {#each traced.steps as step, index (index)}<li
-                  class:bad={step.kind === 'lost' || step.kind === 'refused'}
+                  class={{ bad: step.kind === 'lost' || step.kind === 'refused' }}
                 >
                   {packetWords(step)}
                 </li>{/each}

@@ -21,11 +21,7 @@
     {#each learnersFirst(pods, ({ pod }) => pod) as { pod, phase, containers } (pod)}
       <li>
         <div class="row">
-          <span class="mono">{pod}</span><span
-            class="soft"
-            class:good={phase === 'Running'}
-            class:bad={phase === 'Failed'}
-          >
+          <span class="mono">{pod}</span><span class={['soft', { good: phase === 'Running', bad: phase === 'Failed' }]}>
             {phase}
           </span>
         </div>
@@ -40,8 +36,7 @@
           {#each container.probes as probe (probe.kind)}
             <div class="row soft">
               <span>{container.name} · {probe.kind}</span><span
-                class:good={probe.last === true}
-                class:bad={probe.last === false}
+                class={{ good: probe.last === true, bad: probe.last === false }}
               >
                 {answer(probe)}
               </span>{#if probe.nextAt !== undefined}<span>next in {remaining(probe.nextAt, at)}</span>{/if}

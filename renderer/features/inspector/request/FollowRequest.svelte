@@ -71,10 +71,10 @@
   {/snippet}
   <div aria-live="polite">
     {#if path}
-      {@const dropped = path.hops.find(({ isDropped }) => isDropped)}
+      {const dropped = $derived(path.hops.find(({ isDropped }) => isDropped))}
       {#if dropped ?? path.response}
         <div class="outcome spread">
-          <strong class:bad={dropped}>
+          <strong class={{ bad: dropped }}>
             {dropped
               ? `Dropped at step ${path.hops.length}, ${titleOfStage(dropped.stage, cluster.architecture)}`
               : `Answered with HTTP ${path.response?.code}`}

@@ -9,8 +9,8 @@
 
 <ol aria-label="Path of the request">
   {#each hops as { stage, summary, object, isDropped }, index (index)}
-    {@const title = titleOfStage(stage, architecture)}
-    <li class:dropped={isDropped}>
+    {const title = $derived(titleOfStage(stage, architecture))}
+    <li class={{ dropped: isDropped }}>
       <span class="number">{index + 1}</span>
       <p><strong>{isDropped ? `Dropped at ${title}` : title}</strong> <Sentence {summary} {object} /></p>
     </li>

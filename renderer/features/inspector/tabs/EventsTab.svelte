@@ -19,7 +19,7 @@
       <li>
         <div class="spread">
           <span>
-            <strong class:warning={isWarning}>{isWarning ? 'Warning: ' : ''}{reason}</strong>
+            <strong class={{ warning: isWarning }}>{isWarning ? 'Warning: ' : ''}{reason}</strong>
             <span class="note">{source}</span>
           </span>
           <span class="note">{count > 1 ? `${count}× · ` : ''}{age} ago</span>

@@ -12,9 +12,9 @@
   {#each heading.split(/(?<=[./])/) as field, index (index)}{field}<wbr />{/each}
 </p>
 {#each parts as { added, removed, value }, index (index)}
-  {@const sign = (added && '+') || (removed && '−') || ' '}
-  {@const text = value.map((line) => `${sign} ${line}`).join('\n')}
-  <div class="text" class:added class:removed>{text}</div>
+  {const sign = $derived((added && '+') || (removed && '−') || ' ')}
+  {const text = $derived(value.map((line) => `${sign} ${line}`).join('\n'))}
+  <div class={['text', { added, removed }]}>{text}</div>
 {/each}
 
 <style>

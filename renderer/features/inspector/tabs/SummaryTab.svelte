@@ -27,7 +27,7 @@
   {/if}
   <Facts facts={summary.facts} />
   {#if object.kind === 'Pod'}
-    {@const pod = `${object.namespace}/${object.name}`}
+    {const pod = $derived(`${object.namespace}/${object.name}`)}
     <h3>Containers</h3>
     <ul class="rows">
       {#each summary.containers as { name, image, state, restarts, isRunning } (name)}

@@ -1,5 +1,4 @@
 import 'reflect-metadata';
-import { webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
 import { expect, it } from 'vitest';
 import type { CertificateSigningRequest } from '../../../../contracts/k8s/index.ts';
@@ -10,8 +9,8 @@ const ED = { name: 'Ed25519' };
 const rsa = (modulusLength: number, name = 'RSASSA-PKCS1-v1_5'): typeof EC =>
   ({ name, hash: 'SHA-256', modulusLength, publicExponent: new Uint8Array([1, 0, 1]), saltLength: 32 }) as never;
 
-const keysOf = (algorithm: object): Promise<webcrypto.CryptoKeyPair> =>
-  webcrypto.subtle.generateKey(algorithm as never, true, ['sign', 'verify']);
+const keysOf = (algorithm: object): Promise<CryptoKeyPair> =>
+  crypto.subtle.generateKey(algorithm as never, true, ['sign', 'verify']);
 
 /** A request for one key, signed by its own private key or by another one. */
 async function requestFor(algorithm: object, signer?: object): Promise<string> {
@@ -19,7 +18,7 @@ async function requestFor(algorithm: object, signer?: object): Promise<string> {
   const keys = { publicKey, privateKey: signer ? (await keysOf(signer)).privateKey : privateKey };
   const made = await x509.Pkcs10CertificateRequestGenerator.create(
     { name: 'CN=ana', keys, signingAlgorithm: (signer ?? algorithm) as never },
-    webcrypto as never,
+    crypto,
   );
   return Buffer.from(made.toString('pem')).toString('base64');
 }

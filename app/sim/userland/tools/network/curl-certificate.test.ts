@@ -1,14 +1,13 @@
 // The expected lines are those of curl 7.88.1.
 import 'reflect-metadata';
-import { webcrypto } from 'node:crypto';
 import * as x509 from '@peculiar/x509';
 import { expect, it, onTestFinished } from 'vitest';
 import { TestContainer } from '../../../container-runtime/engine/testing.ts';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 const SHOP = 'O=Shop\\, Inc, CN=shop.test';
-x509.cryptoProvider.set(webcrypto as never);
-const newKeys = () => webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
+x509.cryptoProvider.set(crypto);
+const newKeys = () => crypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
 const shopKeys = await newKeys();
 
 async function signedByShop(subject: string, extensions: x509.Extension[]): Promise<string> {
