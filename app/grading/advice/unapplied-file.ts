@@ -51,7 +51,7 @@ export async function adviseOnFiles(
   const [told] = found === unapplied ? aboutObjects[0]! : first;
   const awaitsEdit = (graded: Failing[number]): boolean =>
     file.isEdited && (standings.some((one) => isReadBy(graded, one)) || (graded[0] === told && !!file.sending));
-  const reminder = `${code(file.path)} is not applied yet.`;
+  const reminder = `Your changes to ${code(file.path)} are not applied yet.`;
   return new Map(
     failing
       .filter((graded) => graded[0] === told || awaitsEdit(graded))
