@@ -158,7 +158,7 @@ export const KUBECTL: Rules = group(
     },
     'needs-overwrite': {
       when: /--overwrite is false/,
-      say: 'That key already has a value. Changing it needs --overwrite.',
+      say: 'That key already has a value. Changing it needs --overwrite, and KEY- removes it.',
       add: '--overwrite',
     },
     'set-and-remove': {
