@@ -25,8 +25,7 @@ const fourthStep = async () => (await host.ask('lab:open', { chapter: CHAPTER })
 async function expectProgress(): Promise<void> {
   const chapters = await host.ask('lab:chapters');
   expect(chapters.find(({ id }) => id === CHAPTER)).toMatchObject({ stepsDone: 3, stepsTotal: 6 });
-  const { skills } = await host.ask('today:overview');
-  expect(skills.filter(({ state }) => state === 'learning')).toHaveLength(3);
+  expect(await host.begunSkills()).toHaveLength(3);
   expect(JSON.parse(read('skills.json'))).toMatchObject({ evidence: { length: 4 } });
   expect(JSON.parse(read('practice.json'))).toMatchObject({ attempts: [{ task: TASK, score: 0.75, isUnclear: true }] });
 }
@@ -65,6 +64,7 @@ describe('the data folder', () => {
   });
 
   test('goes on with its task', async () => {
+    host.makeAttemptsRecent();
     await host.ask('workspace:open', { id: TASK });
     expect(JSON.stringify(await host.ask('practice:task'))).toContain('the one for a missing queue');
     await host.ask('practice:answer', { id: TASK, answer: '71' });

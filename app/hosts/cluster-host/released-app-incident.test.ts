@@ -28,8 +28,7 @@ async function expectProgress() {
   const chapters = await host.ask('lab:chapters');
   expect(chapters.find(({ id }) => id === 'first-app')).toMatchObject({ stepsDone: 7, isFinished: true });
   expect(chapters.find(({ id }) => id === chapter)).toMatchObject({ stepsDone: 4, stepsTotal: 6 });
-  const { skills } = await host.ask('today:overview');
-  expect(skills.flatMap(({ id, state }) => (state === 'learning' ? id : [])).toSorted()).toEqual([
+  expect(await host.begunSkills()).toEqual([
     'create-deployment',
     'expose-deployment',
     'find-first-no',

@@ -114,13 +114,6 @@ function unpack(release: keyof typeof RUNNING_EXAM, deadlineInMs = HOUR_MS) {
   writeFileSync(host.path(file), JSON.stringify(attempt));
 }
 
-/** Time goes on, and a task that has come due would open with new values. */
-function makeAttemptsRecent() {
-  const { attempts } = JSON.parse(read('practice.json')) as { attempts: object[] };
-  const recent = JSON.stringify({ version: 1, attempts: attempts.map((one) => ({ ...one, at: Date.now() })) });
-  writeFileSync(host.path('practice.json'), recent);
-}
-
 /** What a command prints on the simulated node `control-plane`. */
 async function onControlPlane(command: string) {
   const socket = connect(accessTo(host.data, process.platform).socket);
@@ -206,7 +199,7 @@ describe('the data folder of 7a645c2', () => {
 
   test('opens its tasks with their results, and grades them as before', async () => {
     unpack('7a645c2');
-    makeAttemptsRecent();
+    host.makeAttemptsRecent();
 
     await open('publish-on-node-port');
     expect(await host.ask('practice:task')).toMatchObject({
@@ -342,7 +335,7 @@ describe('the data folder of c92cd49', () => {
 
   test('opens its tasks with their results and the files on their nodes, and grades them as before', async () => {
     unpack('c92cd49');
-    makeAttemptsRecent();
+    host.makeAttemptsRecent();
 
     await open('publish-on-node-port');
     expect(await host.ask('practice:task')).toMatchObject({

@@ -32,8 +32,7 @@ async function expectProgress(): Promise<void> {
   expect(chapters.find(({ id }) => id === FAULTS)).toMatchObject({ stepsDone: 4, stepsTotal: 6 });
   expect(chapters.find(({ id }) => id === RUN)).toMatchObject({ stepsDone: 3, stepsTotal: 7 });
   expect(chapters.find(({ id }) => id === CHANGE)).toMatchObject({ stepsDone: 3, stepsTotal: 9 });
-  const { skills } = await host.ask('today:overview');
-  expect(skills.filter(({ state }) => state === 'learning')).toHaveLength(4);
+  expect(await host.begunSkills()).toHaveLength(4);
   expect((JSON.parse(read('skills.json')) as { evidence: object[] }).evidence).toHaveLength(6);
 }
 

@@ -28,12 +28,7 @@ async function expectProgress(): Promise<void> {
   const chapters = await host.ask('lab:chapters');
   expect(chapters.find(({ id }) => id === FAULTS)).toMatchObject({ stepsDone: 4, stepsTotal: 6 });
   expect(chapters.find(({ id }) => id === SHOP)).toMatchObject({ stepsDone: 3, stepsTotal: 9 });
-  const { skills } = await host.ask('today:overview');
-  expect(skills.flatMap(({ id, state }) => (state === 'learning' ? id : [])).toSorted()).toEqual([
-    'find-first-no',
-    'find-unguarded-rollout',
-    'request-from-a-pod',
-  ]);
+  expect(await host.begunSkills()).toEqual(['find-first-no', 'find-unguarded-rollout', 'request-from-a-pod']);
   expect((JSON.parse(read('skills.json')) as { evidence: object[] }).evidence).toHaveLength(5);
 }
 

@@ -25,13 +25,7 @@ const read = (file: string) => readFileSync(host.path(file), 'utf8');
 test('keeps its settings and skills, and has finished no plan', async () => {
   const settings: unknown = JSON.parse(read('settings.json'));
   expect(validators['settings:set'].parse(settings)).toEqual(settings);
-  const { skills } = await host.ask('today:overview');
-  expect(
-    skills
-      .filter(({ state }) => state === 'learning')
-      .map(({ id }) => id)
-      .toSorted(),
-  ).toEqual(['kubelet-or-runtime', 'proxy-or-cloud']);
+  expect(await host.begunSkills()).toEqual(['kubelet-or-runtime', 'proxy-or-cloud']);
   expect(await host.ask('lab:finished-plans')).toEqual({});
 });
 

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -58,6 +58,20 @@ export class TestHost {
   async kubectl(...args: readonly string[]): Promise<string> {
     const target = ['--kubeconfig', this.path('kubeconfig'), '--cache-dir', this.path('kubectl-cache')];
     return (await promisify(execFile)(path.join(ROOT, '.cache/tools/kubectl'), [...target, ...args])).stdout;
+  }
+
+  /** The ids of the skills that are begun and not solid. Whether one has faded depends on today's date. */
+  async begunSkills(): Promise<string[]> {
+    const { skills } = await this.ask('today:overview');
+    return skills.flatMap(({ id, state }) => (state === 'learning' || state === 'fading' ? id : [])).toSorted();
+  }
+
+  /** Time goes on, and a task that has come due would open with new values. Call it before the host starts. */
+  makeAttemptsRecent(): void {
+    const file = this.path('practice.json');
+    const stored = JSON.parse(readFileSync(file, 'utf8')) as { attempts: object[] };
+    const attempts = stored.attempts.map((one) => ({ ...one, at: Date.now() }));
+    writeFileSync(file, JSON.stringify({ ...stored, attempts }));
   }
 
   async quit(): Promise<void> {
