@@ -65,7 +65,7 @@ async function install() {
       'win-64',
       '-c',
       'conda-forge',
-      'nodejs=22',
+      'nodejs=26',
     ]);
   }
   rmSync(folder, { recursive: true, force: true });
