@@ -37,7 +37,7 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
   if (positionals.length === 0) {
     const architecture = explanations.cluster.capability('architecture')?.current;
     if (architecture?.outage) throw new OrreryError('no-api', architecture.outage);
-    const problems = await why.problemsWithLogs(namespace);
+    const { problems, inProgress } = await why.problemsWithLogs(namespace);
     const context = why.lastKnown();
     // Orrery's own watches may outlast the load balancer or etcd.
     const down = apiDown(context);
@@ -56,7 +56,8 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
     }
     explanations.objects.requireWatched('Pod', namespace);
     const onlyNamespace = explanations.objects.onlyNamespaceOf('Pod');
-    const warned = await why.warned(namespace);
+    // Looking for warnings examines every Pod again, and the text has them only when there is no problem.
+    const warned = values.json || problems.length === 0 ? await why.warned(namespace) : [];
     const warnings = warned.map(({ object, summary }) => ({ object, summary }));
     if (values.json) return JSON.stringify({ problems, warnings, onlyNamespace });
     // A provider's component has no object that could be listed.
@@ -64,7 +65,7 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
       (one) => `${titleOfReading(one)} is failing. ${one.evidence}\n  ${one.command}`,
     );
     const hidden = architecture?.hidden ? [architecture.hidden] : [];
-    const undecided = formatInProgress(await why.inProgress(namespace), problems);
+    const undecided = formatInProgress(inProgress);
     const found = formatProblems(problems, onlyNamespace);
     // An empty list comes last, so that the first line never reassures too early.
     const sections =
@@ -114,11 +115,8 @@ const under = (heading: string, problems: readonly Problem[]): string =>
   [heading, ...problems.flatMap(linesOf).map((line) => `  ${line}`)].join('\n');
 
 /** Without it, deleting a broken Pod would look like a cure while its replacement starts. */
-function formatInProgress(inProgress: readonly Problem[], problems: readonly Problem[]): string[] {
-  // A log may have shown the fault of an object whose status shows none yet.
-  const listed = new Set(problems.map(commandFor));
-  const others = inProgress.filter((one) => !listed.has(commandFor(one)));
-  return others.length > 0 ? [under('Still in progress, so it is too early to tell:', others)] : [];
+function formatInProgress(inProgress: readonly Problem[]): string[] {
+  return inProgress.length > 0 ? [under('Still in progress, so it is too early to tell:', inProgress)] : [];
 }
 
 /** A real cluster has many warnings, so each namespace gets one line. */

@@ -122,6 +122,12 @@ it('lists the objects with warnings above the good news, and in JSON', async () 
   expect(JSON.parse(await lab.run('why -n policy --json'))).toMatchObject({ warnings: [{ object: { name: 'none' } }] });
 });
 
+it('has the warnings in JSON also beside problems', async () => {
+  const { problems, warnings } = JSON.parse(await lab.run('why --json'));
+  expect(problems).not.toEqual([]);
+  expect(warnings.map(({ object }) => object.name)).toContain('none');
+});
+
 it('warns of nothing that comes with the cluster', async () => {
   const namespaces = [undefined, 'default', 'kube-system', 'kube-public', 'orrery-gateway', 'local-path-storage'];
   expect(await flagsIn(...namespaces)).toEqual([]);

@@ -48,6 +48,12 @@ interface WhySources {
   readonly seenRequests?: Investigation['seenRequests'];
 }
 
+interface ProblemList {
+  readonly problems: Problem[];
+  /** The objects that are still starting or changing, and so have neither failed nor succeeded. */
+  readonly inProgress: Problem[];
+}
+
 export function clusterTime(cluster: Cluster): number {
   return cluster.capability('time')?.state.now ?? Date.now() + (cluster.capability('architecture')?.clockOffsetMs ?? 0);
 }
@@ -147,11 +153,6 @@ export class Why {
     return [{ object, summary: 'The current state of the objects cannot be read.', cause: causeOf(rootOf(outage)) }];
   }
 
-  /** The objects that are still starting or changing, and so have neither failed nor succeeded. */
-  async inProgress(namespace?: string): Promise<Problem[]> {
-    return listProblems(await this.investigation(), namespace, (finding) => !isProblem(finding)).map(problemOf);
-  }
-
   /** The objects without a failure that have a warning. */
   async warned(namespace?: string): Promise<Flag[]> {
     return listWarned(await this.withRecentLogs(), namespace);
@@ -163,7 +164,7 @@ export class Why {
   }
 
   /** Also finds what shows only in logs, by reading those of one Pod of each workload. */
-  async problemsWithLogs(namespace?: string): Promise<Problem[]> {
+  async problemsWithLogs(namespace?: string): Promise<ProblemList> {
     const lookUps = new LookUps();
     const samples = new Map<string, LogQuery>();
     const first = await this.investigation((query) => {
@@ -181,7 +182,10 @@ export class Why {
     );
     const context = await this.investigation((query) => logs.get(keyOf(query)), lookUps.get);
     const machines = new Map(namespace === undefined ? [...deletedNodes(context), ...leftoverMembers(context)] : []);
-    return [...withoutNode(machines), ...byCause(listProblems(context, namespace).map(problemOf))];
+    return {
+      problems: [...withoutNode(machines), ...byCause(listProblems(context, namespace).map(problemOf))],
+      inProgress: listProblems(context, namespace, (finding) => !isProblem(finding)).map(problemOf),
+    };
   }
 
   async investigation(log?: Investigation['logIfRead'], lookUp?: LookUp): Promise<Investigation> {
