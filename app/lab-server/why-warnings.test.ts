@@ -125,7 +125,7 @@ it('lists the objects with warnings above the good news, and in JSON', async () 
 it('has the warnings in JSON also beside problems', async () => {
   const { problems, warnings } = JSON.parse(await lab.run('why --json'));
   expect(problems).not.toEqual([]);
-  expect(warnings.map(({ object }) => object.name)).toContain('none');
+  expect(warnings).toContainEqual(expect.objectContaining({ object: expect.objectContaining({ name: 'none' }) }));
 });
 
 it('warns of nothing that comes with the cluster', async () => {
