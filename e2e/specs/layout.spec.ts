@@ -24,7 +24,7 @@ test('Home and the dialogs fit in every size, and broken styles are reported', a
   await expectFits('home');
 
   const dialogs = {
-    palette: /^Commands$/,
+    palette: /^Commands\b/,
     settings: /^Settings$/,
     help: /^Help$/,
     'new-playground': /^New playground/,
@@ -54,12 +54,12 @@ test('Home and the dialogs fit in every size, and broken styles are reported', a
   const breakStyle = (selector: string, css: string) =>
     page.locator(selector).evaluate((element, text) => void (element.style.cssText = text), css);
   await breakStyle('h1', 'height: 10px; overflow: hidden');
-  await breakStyle('[aria-label=Commands]', 'translate: 100vw');
+  await breakStyle('button.palette', 'translate: 100vw');
   await breakStyle('[aria-label=Settings]', 'translate: -100%');
   expect(await layout.problems()).toEqual(
     expect.arrayContaining([
       '<h1> "CKA mock exam" is cut off',
-      '<button> "Commands" is outside the window',
+      '<button> "Commands CtrlShiftP" is outside the window',
       '<button> "Help" is covered by <button> "Settings"',
     ]),
   );

@@ -105,7 +105,7 @@
     type="button"
     class={['ui-trigger palette', { outlined: !hasPanes }]}
     title="Commands ({keyCaps(PALETTE_SHORTCUT, isMac()).join('+')})"
-    aria-label="Commands"
+    aria-label={hasPanes ? 'Commands' : undefined}
     onclick={() => commands.run('palette')}
   >
     <Search size={hasPanes ? 15 : 13} />{#if !hasPanes}<span>Commands <Keys shortcut={PALETTE_SHORTCUT} /></span>{/if}

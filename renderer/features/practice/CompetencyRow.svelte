@@ -14,13 +14,13 @@
   onclick={() => (practice.topic = competency.id)}
 >
   <span>{competency.title}</span>
-  <span class="count">{competency.total > 0 ? `${competency.mastered}/${competency.total}` : '–'}</span>
+  <span class="count">{competency.total > 0 ? `${competency.mastered} of ${competency.total}` : '–'}</span>
 </button>
 
 <style>
   button {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 32px;
+    grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
     gap: 6px;
     width: 100%;
