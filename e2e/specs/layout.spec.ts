@@ -59,7 +59,7 @@ test('Home and the dialogs fit in every size, and broken styles are reported', a
   expect(await layout.problems()).toEqual(
     expect.arrayContaining([
       '<h1> "CKA mock exam" is cut off',
-      '<button> "Commands CtrlShiftP" is outside the window',
+      expect.stringMatching(/^<button> "Commands .+" is outside the window$/),
       '<button> "Help" is covered by <button> "Settings"',
     ]),
   );
