@@ -15,6 +15,8 @@ export interface DiagnosisNote {
   /** `warning`: something fails, or is probably a mistake. `limit`: what the check could not see. `info`: a plain fact. */
   readonly level: 'warning' | 'limit' | 'info';
   readonly summary: string;
+  /** Of a warning: a few words for a card, such as `request failed`. */
+  readonly caption?: string | undefined;
   readonly object?: ObjectRef | undefined;
   readonly evidence?: readonly string[] | undefined;
   /** The commands that show the same evidence. */

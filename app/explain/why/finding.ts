@@ -44,6 +44,8 @@ export interface Finding {
   readonly onlyPort?: number | undefined;
   /** It is the cause of no failed connection yet. */
   readonly stillServes?: boolean;
+  /** What a card says of it, in lower case and at most 24 characters: `claim not mounted`. A chain's first one counts. */
+  readonly caption?: string | undefined;
   /** A few words for the map, the longest wording first. */
   readonly mark?: readonly string[];
   readonly remedy?: Remedy;
@@ -94,6 +96,9 @@ export function chainOf(finding: Finding | undefined): Finding[] {
 export function rootOf(finding: Finding): Finding {
   return finding.because ? rootOf(finding.because) : finding;
 }
+
+export const captionOf = (finding: Finding): string | undefined =>
+  chainOf(finding).find(({ caption }) => caption)?.caption;
 
 /** A symptom, the last words of the programs that failed, and the root cause. */
 export function gistOf(finding: Finding): Finding[] {

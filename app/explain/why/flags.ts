@@ -22,7 +22,7 @@ export function faultOf(object: Stored<KubeObject>, context: Investigation): Fin
 export const verdictOf = (finding: Finding): 'broken' | 'waiting' | 'unknown' => rootOf(finding).state ?? 'broken';
 
 export function warningFlag(object: KubeObject, warnings: readonly DiagnosisNote[]): Flag {
-  const brief = counted(warnings.length, 'warning');
+  const brief = warnings[0]?.caption ?? counted(warnings.length, 'warning');
   return { object: refOf(object), tone: 'warning', brief, summary: toldAsOne(warnings) };
 }
 

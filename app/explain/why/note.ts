@@ -1,7 +1,7 @@
 import type { DiagnosisNote } from '../../contracts/explain/diagnosis.ts';
 import type { KubeObject, Pod, Stored } from '../../contracts/k8s/index.ts';
 import { groupBy } from '../../shared/diagram/group-by.ts';
-import { about, chainOf, type Finding } from './finding.ts';
+import { about, captionOf, chainOf, type Finding } from './finding.ts';
 import { plainText, toldAsOne } from './words.ts';
 
 /** A finding and its causes as one note. */
@@ -12,6 +12,7 @@ export function noteOf(level: DiagnosisNote['level'], finding: Finding): Diagnos
   return {
     level,
     summary: toldAsOne(chain),
+    ...(level === 'warning' && { caption: captionOf(finding) }),
     object: finding.object,
     ...(evidence.length > 0 && { evidence: [...new Set(evidence)] }),
     ...(commands.length > 0 && { commands: [...new Set(commands)] }),

@@ -20,7 +20,7 @@ import { etcdFull, leftoverMembers } from './causes/etcd.ts';
 import { adminLockedOut } from './causes/lost-data.ts';
 import { apiServerNode } from './causes/machines.ts';
 import { awaitsNextTry, chainOf, gistOf, rootOf, type Finding } from './finding.ts';
-import { faultOf, verdictOf } from './flags.ts';
+import { faultOf, listFlags, verdictOf } from './flags.ts';
 import { gitOrigin } from './flux/origin.ts';
 import { healthyDiagnosis } from './healthy.ts';
 import { Investigation } from './investigation.ts';
@@ -151,6 +151,11 @@ export class Why {
     // The objects are as they were when the outage began, and their faults may have been repaired since.
     const object = { apiVersion: 'v1', kind: 'Node', name: node };
     return [{ object, summary: 'The current state of the objects cannot be read.', cause: causeOf(rootOf(outage)) }];
+  }
+
+  /** Every object that is amber or red. */
+  async flags(): Promise<Flag[]> {
+    return listFlags(await this.withRecentLogs());
   }
 
   /** The objects without a failure that have a warning. */
