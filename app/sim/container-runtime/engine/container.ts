@@ -33,6 +33,7 @@ import {
   type Signal,
 } from '../../linux/processes/process.ts';
 import type { HostedPrograms } from '../../linux/processes/hosted.ts';
+import type { ContainerMemory } from '../../linux/processes/kept-memory.ts';
 import { Terminal } from '../../linux/processes/terminal.ts';
 import { processEnvironment } from './process-environment.ts';
 import { AppRecord } from '../../linux/processes/app-record.ts';
@@ -72,6 +73,7 @@ export interface ContainerOptions {
   readonly hosted?: HostedPrograms;
   /** Saves and restores its writable layer. */
   readonly savedLayer?: SavedDisk;
+  readonly memory?: ContainerMemory;
   /** It was there before the machine was switched off. */
   readonly before?: Before;
   onExit(): void;
@@ -567,6 +569,7 @@ export class Container {
       cgroup: this.cgroup,
       startedAt: clock.now(),
       isResumed: this.#isResumed,
+      memory: this.#options.memory,
       pids: this.pids,
       processes: this.#processes,
       isLearners: (process) => this.#isLearners(process),

@@ -33,6 +33,7 @@ import { MemoryVolume, type MemoryVolumeStore } from '../../linux/filesystem/vol
 import type { ContainerRecord, NodeRecords, SandboxRecord } from '../records/node-records.ts';
 import type { SavedDisks } from '../records/saved-disks.ts';
 import { SavedLog } from '../records/saved-log.ts';
+import { SavedMemory } from '../records/saved-memory.ts';
 import { VariableRecords } from '../records/variable-records.ts';
 import type { SharedVariables } from '../../machinery/shared-variables.ts';
 import type { HostedPrograms } from '../../linux/processes/hosted.ts';
@@ -122,6 +123,7 @@ export class Engine implements ContainerRuntime, Component {
   /** How configurations stand in the records: the same one at each change of a container. */
   readonly #written = new WeakMap<Container, ContainerRecord['config']>();
   readonly #variables: VariableRecords;
+  readonly #memory: SavedMemory;
   #savedLogs = new Map<string, SavedLog>();
   #logFiles: LogFiles;
   readonly #images: ImageStore;
@@ -133,6 +135,7 @@ export class Engine implements ContainerRuntime, Component {
   constructor(options: EngineOptions) {
     this.#options = options;
     this.#variables = new VariableRecords(options.records);
+    this.#memory = new SavedMemory(options.records);
     this.#pids = options.pids ?? new PidNamespace();
     this.#logFiles = new LogFiles(options.host.host, this.#containers);
     const findPublic = imageFinder(options.machine.earlierRelease !== undefined);
@@ -273,6 +276,7 @@ export class Engine implements ContainerRuntime, Component {
     const containers = records.all<ContainerRecord>('containers').sort((a, b) => a.createdAt - b.createdAt);
     const variables = this.#variables.resume(containers.flatMap(({ config }) => config.sharedEnv ?? []));
     this.#savedLogs = SavedLog.readAll(records);
+    this.#memory.resume(new Set(containers.filter(({ state }) => state === 'running').map(({ id }) => id)));
     for (const record of containers) this.#resumeContainer(record, variables.get(record.config.sharedEnv ?? ''));
     for (const id of this.#savedLogs.keys()) if (!this.#containers.get(id)) this.#removeSavedLog(id);
     disks.removeUnopened();
@@ -484,6 +488,7 @@ export class Engine implements ContainerRuntime, Component {
       disk: host.disk,
       shared: sandbox.files,
       savedLayer: disks.open(`layers/${id}`),
+      memory: this.#memory.of(id),
       pids,
       onExit: () => this.#fire('stopped', container, this.#exitCauses.get(container) ?? []),
     });
@@ -793,6 +798,7 @@ export class Engine implements ContainerRuntime, Component {
     const { podUid, podName, podNamespace } = container.sandbox;
     if (type === 'deleted') this.#options.records.delete(`containers/${container.id}`);
     else this.#keepContainer(container);
+    if (type === 'stopped' || type === 'deleted') this.#memory.remove(container.id);
     const exit = type === 'stopped' ? container.status() : undefined;
     if (exit?.startedAt) this.log.exited(exit);
     const seq = this.#options.trace.record({

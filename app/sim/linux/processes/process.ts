@@ -11,6 +11,7 @@ import type { Image } from '../../images/image.ts';
 import type { SeccompFilter } from '../security/seccomp.ts';
 import type { AppRecord } from './app-record.ts';
 import type { Cgroup } from './cgroup.ts';
+import type { ContainerMemory } from './kept-memory.ts';
 import type { Terminal } from './terminal.ts';
 import type { PidNamespace } from './pid-namespace.ts';
 import { isFatalByDefault, SIGNAL_NUMBERS, stopsByDefault, type Signal } from './signals.ts';
@@ -81,6 +82,8 @@ export interface ContainerWorld {
   readonly startedAt: number;
   /** The simulator started again. For the cluster, the container has been running all along. */
   readonly isResumed?: boolean;
+  /** Absent on the node itself. Programs use it through `keepMemory`. */
+  readonly memory?: ContainerMemory | undefined;
   readonly pids: PidNamespace;
   /** Processes that run now, by pid. */
   readonly processes: Map<number, Process>;
