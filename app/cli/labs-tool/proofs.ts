@@ -9,6 +9,7 @@ import { timeLimitOf } from '../../course/run/catch-up.ts';
 import { chapterOn } from '../../course/simulator-only-steps.ts';
 import type { Bench } from './bench.ts';
 import { failsWhenFresh } from './fresh-proof.ts';
+import { impatientLearnerPasses } from './impatient/impatient-proof.ts';
 import { hintCommandsRun } from './incident-hints-proof.ts';
 import type { ClusterJob } from './jobs.ts';
 import { solveWithPictures } from './picture-proof.ts';
@@ -252,6 +253,12 @@ export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }:
   if (!isOnePass && (faults.length > 0 || steps.some(hasRoutes)))
     proofs.push({ ...proof('faults, alternative and wrong solutions', stepRoutes('all')), withWrong });
   if (isReadSlowly && isInCourse && steps.length > 1) proofs.push(proof('Catch up reaches the last step', catchesUp));
+  if (isReadSlowly && isInCourse && steps.length > 0)
+    proofs.push(
+      proof('an impatient learner sees the same colours', (_, bench) =>
+        impatientLearnerPasses(withoutDrills(loaded), bench),
+      ),
+    );
   if (drills.length > 0) {
     const incidents =
       (routes: Routes): Proof =>
