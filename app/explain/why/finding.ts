@@ -97,6 +97,9 @@ export function rootOf(finding: Finding): Finding {
   return finding.because ? rootOf(finding.because) : finding;
 }
 
+export const captioned = (caption: string, finding: Finding | undefined): Finding | undefined =>
+  finding && { ...finding, caption };
+
 export const captionOf = (finding: Finding): string | undefined =>
   chainOf(finding).find(({ caption }) => caption)?.caption;
 

@@ -19,8 +19,8 @@ export function noteOf(level: DiagnosisNote['level'], finding: Finding): Diagnos
   };
 }
 
-export const warning = (object: KubeObject, summary: string | undefined): DiagnosisNote[] =>
-  summary ? [noteOf('warning', about(object, summary))] : [];
+export const warning = (object: KubeObject, summary: string | undefined, caption: string): DiagnosisNote[] =>
+  summary ? [noteOf('warning', about(object, summary, { caption }))] : [];
 
 export const limit = (summary: string | undefined): DiagnosisNote[] =>
   summary ? [{ level: 'limit', summary: plainText(summary) }] : [];

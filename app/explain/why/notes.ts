@@ -46,7 +46,8 @@ const NO_REQUEST = 'This check sent no request, and being ready does not show th
 /** To add a note, list its source here. Notes of one level are told in this order. */
 const SOURCES: readonly NoteSource[] = [
   ({ object }, context) => failedRequestNotes(object, context),
-  ({ pods }, context) => onceForReplicas(pods, (pod) => warning(pod, slowCrashLoopNote(pod, context))),
+  ({ pods }, context) =>
+    onceForReplicas(pods, (pod) => warning(pod, slowCrashLoopNote(pod, context), 'keeps restarting')),
   ({ object, services }, context) => [object, ...services].flatMap((one) => analyzerNotes(one, context)),
   ({ pods }, context) => onceForReplicas(pods, (pod) => analyzerNotes(pod, context)),
   ({ object, services, pods }, context) =>
@@ -59,20 +60,23 @@ const SOURCES: readonly NoteSource[] = [
   ({ pods }, context) => listeningNotes(pods, context),
   ({ object }, context) => unreconciledNotes(object, context),
   ({ pods }, context) =>
-    onceForReplicas(pods, (pod) => unlessOnContext(warning(pod, olderTemplate(pod, context)?.summary), context)),
+    onceForReplicas(pods, (pod) =>
+      unlessOnContext(warning(pod, olderTemplate(pod, context)?.summary, 'older Pod template'), context),
+    ),
   ({ object }, context) => info(electionNote(object, context)),
-  ({ object, pods }, context) => warning(object, leaseNote(pods, context)),
-  ({ object }, context) => warning(object, stoppedControllerNote(object, context)),
-  ({ object, pods }, context) => warning(object, secondCopyNote(pods, context)),
+  ({ object, pods }, context) => warning(object, leaseNote(pods, context), 'waits for a Lease'),
+  ({ object }, context) => warning(object, stoppedControllerNote(object, context), 'controller is down'),
+  ({ object, pods }, context) => warning(object, secondCopyNote(pods, context), 'runs twice'),
   ({ object }, context) => limit(standInNote(object, context)),
   ({ object }, context) => limit(ignoredSettingsNote(object, context)),
-  ({ object }, context) => warning(object, reservationAbout(object, context)),
+  ({ object }, context) => reservationsAbout(object, context),
   ({ object }, context) => (object.kind === 'Service' ? unlessOnContext(unmappedPorts(object, context), context) : []),
-  ({ pods }, context) => onceForReplicas(pods, (pod) => warning(pod, staleConfiguration(pod, context))),
-  ({ object, pods }, context) => warning(object, reusedTagNote(pods, context)),
-  ({ object }, context) => warning(object, failedReleaseNote(object, context)),
+  ({ pods }, context) =>
+    onceForReplicas(pods, (pod) => warning(pod, staleConfiguration(pod, context), 'uses old settings')),
+  ({ object, pods }, context) => warning(object, reusedTagNote(pods, context), 'runs an older build'),
+  ({ object }, context) => warning(object, failedReleaseNote(object, context), 'Helm release failed'),
   ({ object }, context) => deliveryNotes(object, context),
-  ({ object }, context) => warning(object, undoneEditNote(object, context)),
+  ({ object }, context) => warning(object, undoneEditNote(object, context), 'Flux undid an edit'),
   ({ pods }, context) => recordedFacts(pods, context),
   ({ pods }) => (pods.some(isReady) ? limit(NO_REQUEST) : []),
 ];
@@ -126,25 +130,26 @@ const unlessOnContext = (notes: DiagnosisNote[], { cluster }: Investigation): Di
   cluster.provider === 'context' ? notes.map(asFact) : notes;
 
 const unmappedPorts = (service: Stored<Service>, context: Investigation): DiagnosisNote[] =>
-  (service.spec?.ports ?? []).flatMap(({ port }) => warning(service, unmappedPort(service, port, context)?.summary));
+  (service.spec?.ports ?? []).flatMap(({ port }) =>
+    warning(service, unmappedPort(service, port, context)?.summary, 'port is not mapped'),
+  );
 
 /** What works, and is probably not what its author meant. */
-function reservationAbout(object: Stored<KubeObject>, context: Investigation): string | undefined {
+function reservationsAbout(object: Stored<KubeObject>, context: Investigation): DiagnosisNote[] {
   switch (object.kind) {
     case 'PersistentVolumeClaim':
-      return overlookedVolume(object, context)?.summary;
-    case 'PersistentVolume':
-      return context.objects
-        .list('PersistentVolumeClaim')
-        .map((claim) => overlookedVolume(claim, context))
-        .find((found) => found?.volume === object)?.summary;
+      return warning(object, overlookedVolume(object, context)?.summary, 'got another volume');
+    case 'PersistentVolume': {
+      const claims = context.objects.list('PersistentVolumeClaim').map((claim) => overlookedVolume(claim, context));
+      return warning(object, claims.find((found) => found?.volume === object)?.summary, 'was not chosen');
+    }
     case 'Node': {
       const setup = context.onNode('setup', object.metadata.name);
-      return setup && setupProblem(setup, context.now);
+      return warning(object, setup && setupProblem(setup, context.now), 'set-up problem');
     }
     case 'Ingress':
-      return pathNotServed(object, context);
+      return warning(object, pathNotServed(object, context), 'path answers 404');
     default:
-      return undefined;
+      return [];
   }
 }

@@ -15,6 +15,7 @@ export const appliedReplicasAnalyzer: Analyzer = {
       const conflict = about(
         workload,
         `The manifest of ${named(workload)} has replicas: ${applied}, so each apply overrides ${named(autoscaler)}. Remove that field.`,
+        { caption: 'replicas set twice' },
       );
       const minimum = autoscaler.spec?.minReplicas ?? 1;
       const hasScaled = Boolean(autoscaler.status?.desiredReplicas);

@@ -14,6 +14,7 @@ export const cronJobAnalyzer: Analyzer<CronJob> = {
   analyze(cronJob, context) {
     if (cronJob.spec?.suspend)
       return about(cronJob, `${named(cronJob)} is suspended (spec.suspend: true), so it starts no Jobs.`, {
+        caption: 'starts no Jobs',
         isNote: true,
       });
     const [event] = context.events(cronJob);

@@ -8,7 +8,16 @@ import { controllerDown } from '../causes/components.ts';
 import { clusterDnsProblem } from '../causes/dns.ts';
 import { scaledToZero } from '../causes/empty-selector.ts';
 import { replicasProblem, workloadSymptom } from '../causes/replicas.ts';
-import { about, failureFirst, faultOnly, firstFinding, rootOf, type Analyzer, type Finding } from '../finding.ts';
+import {
+  about,
+  captioned,
+  failureFirst,
+  faultOnly,
+  firstFinding,
+  rootOf,
+  type Analyzer,
+  type Finding,
+} from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { counted, named } from '../words.ts';
 
@@ -29,7 +38,9 @@ export const deploymentAnalyzer: Analyzer<Deployment> = {
       isRolling || (status?.observedGeneration ?? 0) < (metadata.generation ?? 0) || newest?.spec?.replicas !== wanted;
     const isHeld = spec?.paused && (status?.updatedReplicas ?? 0) < wanted;
     const held = `The rollout of ${named(deployment)} is paused, so its current Pod template is not applied.`;
-    const paused = isHeld ? about(deployment, held, { isNote: (status?.readyReplicas ?? 0) >= wanted }) : undefined;
+    const paused = isHeld
+      ? captioned('rollout paused', about(deployment, held, { isNote: (status?.readyReplicas ?? 0) >= wanted }))
+      : undefined;
     const terminating = pods.filter((pod) => pod.metadata.deletionTimestamp);
     const because =
       (isBehind ? controllerDown('deployment', context) : undefined) ??

@@ -1,18 +1,24 @@
 import type { PodDisruptionBudget } from '../../../contracts/k8s/index.ts';
 import { controllerDown } from '../causes/components.ts';
 import { selectorWithoutPods } from '../causes/empty-selector.ts';
-import { about, asNote, faultOnly, firstFinding, resultOf, type Analyzer } from '../finding.ts';
+import { about, asNote, captioned, faultOnly, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { counted, named } from '../words.ts';
 
 export const disruptionBudgetAnalyzer: Analyzer<PodDisruptionBudget> = {
   kinds: ['PodDisruptionBudget'],
   analyze(budget, context) {
     const { selector, minAvailable, maxUnavailable } = budget.spec ?? {};
-    if (!selector) return asNote(about(budget, `${named(budget)} has no selector, so it protects no Pod.`));
+    if (!selector)
+      return asNote(
+        captioned('protects no Pod', about(budget, `${named(budget)} has no selector, so it protects no Pod.`)),
+      );
     const pods = context.activePods(budget.metadata.namespace, selector);
     if (pods.length === 0)
       return asNote(
-        resultOf(selectorWithoutPods(budget, selector, context), budget, `${named(budget)} protects no Pod.`),
+        captioned(
+          'protects no Pod',
+          resultOf(selectorWithoutPods(budget, selector, context), budget, `${named(budget)} protects no Pod.`),
+        ),
       );
     if (budget.status?.disruptionsAllowed) return undefined;
     const rule = minAvailable === undefined ? `maxUnavailable: ${maxUnavailable}` : `minAvailable: ${minAvailable}`;
@@ -23,6 +29,6 @@ export const disruptionBudgetAnalyzer: Analyzer<PodDisruptionBudget> = {
         controllerDown('disruption', context) ??
         context.inProgress(budget, 'Its Pods are being replaced or counted.'));
     const effect = faultOnly(cause) ? ', which blocks kubectl drain' : ' until more of its Pods are ready';
-    return resultOf(cause, budget, `${named(budget)} allows no evictions${effect}.`);
+    return captioned('allows no evictions', resultOf(cause, budget, `${named(budget)} allows no evictions${effect}.`));
   },
 };

@@ -17,7 +17,10 @@ export const gatewayRouteAnalyzer: Analyzer<GatewayRoute> = {
       ?.flatMap(({ conditions }) => conditions ?? [])
       .find(({ status }) => status === 'False');
     if (parents.length === 0)
-      return about(route, `${named(route)} has no parentRefs, so it is attached to no Gateway.`, { isNote: true });
+      return about(route, `${named(route)} has no parentRefs, so it is attached to no Gateway.`, {
+        caption: 'has no Gateway',
+        isNote: true,
+      });
     const cause = failureFirst(
       firstFinding(parents, context.follow),
       firstFinding(routeBackends(route), ({ service, port }) => routeBackendProblem(service, port, proxies, context)),

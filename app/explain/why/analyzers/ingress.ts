@@ -8,7 +8,7 @@ import { operatorDown, operatorsOf } from '../causes/operators.ts';
 import { provisioning } from '../causes/provisioning.ts';
 import { routeBackendProblem } from '../causes/routes.ts';
 import { portForwardTo } from '../causes/way-in.ts';
-import { about, failureFirst, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { about, captioned, failureFirst, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -29,6 +29,7 @@ export const ingressAnalyzer: Analyzer<Ingress> = {
         : operatorDown(...CONTROLLER_ACCESS, context));
     if (unserved)
       return about(ingress, `No Ingress controller serves ${named(ingress)}.`, {
+        caption: 'no controller',
         because: unserved,
         isNote: unserved.isNote,
         commands: [kubectl('describe', refOf(ingress)), ...bypass(ingress, context)],
@@ -46,9 +47,13 @@ export const ingressAnalyzer: Analyzer<Ingress> = {
       : (underWay ?? context.inProgress(ingress, 'The Ingress controller has not published one yet.'));
     // Not every controller publishes an address.
     const unpublished = pending?.state === 'unknown' ? context.noteOnContext(pending) : pending;
-    return failureFirst(backend, resultOf(unpublished, ingress, `${named(ingress)} has no address.`));
+    return failureFirst(
+      captioned('cannot reach backend', backend),
+      captioned('no address', resultOf(unpublished, ingress, `${named(ingress)} has no address.`)),
+    );
   },
-  notes: certificateProblems,
+  notes: (ingress, context) =>
+    certificateProblems(ingress, context).map((one) => captioned('certificate problem', one)),
 };
 
 /** On a cluster without any Ingress controller, how to reach the first backend anyway. */

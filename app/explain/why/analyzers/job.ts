@@ -34,7 +34,8 @@ export const jobAnalyzer: Analyzer<Job> = {
     const idle = job.spec?.suspend
       ? 'is suspended (spec.suspend: true)'
       : job.spec?.parallelism === 0 && 'has parallelism: 0';
-    if (idle) return about(job, `${named(job)} ${idle}, so it runs no Pods.`, { isNote: true });
+    if (idle)
+      return about(job, `${named(job)} ${idle}, so it runs no Pods.`, { caption: 'runs no Pods', isNote: true });
     const problem = replicasProblem(job, Math.max(1, pods.filter(isActive).length), context);
     // A Job that waits for its next try has no Pod, which its last failure explains.
     const because =

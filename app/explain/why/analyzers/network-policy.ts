@@ -1,7 +1,7 @@
 import type { NetworkPolicy } from '../../../contracts/k8s/index.ts';
 import { formatSelector } from '../../objects/selectors.ts';
 import { selectorWithoutPods } from '../causes/empty-selector.ts';
-import { asNote, resultOf, type Analyzer } from '../finding.ts';
+import { asNote, captioned, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
 export const networkPolicyAnalyzer: Analyzer<NetworkPolicy> = {
@@ -10,6 +10,11 @@ export const networkPolicyAnalyzer: Analyzer<NetworkPolicy> = {
     const selector = policy.spec?.podSelector ?? {};
     if (formatSelector(selector) === '' || context.activePods(policy.metadata.namespace, selector).length > 0)
       return undefined;
-    return asNote(resultOf(selectorWithoutPods(policy, selector, context), policy, `${named(policy)} has no effect.`));
+    return asNote(
+      captioned(
+        'selects no Pod',
+        resultOf(selectorWithoutPods(policy, selector, context), policy, `${named(policy)} has no effect.`),
+      ),
+    );
   },
 };

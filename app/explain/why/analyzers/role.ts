@@ -30,7 +30,7 @@ export const roleAnalyzer: Analyzer<Role> = {
         if (group === undefined) return undefined;
         const summary = `The rule of ${named(role)} for ${resource} has apiGroups: ${JSON.stringify(rule.apiGroups)}, and needs "${group}" to have an effect.`;
         // Published charts often have such rules, and work without them.
-        return about(role, summary, { isUsual: context.cluster.provider === 'context' });
+        return about(role, summary, { caption: 'wrong API group', isUsual: context.cluster.provider === 'context' });
       }),
     ),
 };

@@ -10,7 +10,16 @@ import { levelOf } from '../causes/log-levels.ts';
 import { lastingErrors, withoutWarnings } from '../causes/log-lines.ts';
 import { allowanceSeconds, failingProbe, hasErrored, killedBy, mayBeStarting } from '../causes/probes.ts';
 import { runningSeconds } from '../causes/start-up.ts';
-import { about, asNote, failureFirst, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import {
+  about,
+  asNote,
+  captioned,
+  failureFirst,
+  firstFinding,
+  resultOf,
+  type Analyzer,
+  type Finding,
+} from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -30,8 +39,14 @@ export const runningPodAnalyzer: Analyzer<Pod> = {
   notes(pod, context) {
     if (!isActive(pod) || !isReady(pod)) return [];
     return [
-      resultOf(missingConfiguration(pod, context), pod, `${named(pod)} is running, but could not be started again.`),
-      resultOf(policyBlocksDns(pod, context), pod, `${named(pod)} is running, but cannot resolve DNS names.`),
+      captioned(
+        'could not restart',
+        resultOf(missingConfiguration(pod, context), pod, `${named(pod)} is running, but could not be started again.`),
+      ),
+      captioned(
+        'DNS is blocked',
+        resultOf(policyBlocksDns(pod, context), pod, `${named(pod)} is running, but cannot resolve DNS names.`),
+      ),
     ];
   },
 };

@@ -19,6 +19,11 @@ export const serviceAccountAnalyzer: Analyzer = {
       chainOf(context.diagnose(pod)).find(({ object }) => object?.kind === 'ServiceAccount'),
     );
     if (!because) return refusal;
-    return about(account, `${named(account)} has no permissions of its own.`, { because, commands, isNote: !refusal });
+    return about(account, `${named(account)} has no permissions of its own.`, {
+      caption: 'no permissions',
+      because,
+      commands,
+      isNote: !refusal,
+    });
   },
 };

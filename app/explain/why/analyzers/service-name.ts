@@ -2,7 +2,7 @@ import type { Service } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
 import { clusterDnsProblem, DNS_SERVICE } from '../causes/dns.ts';
 import { nodeSilent } from '../causes/node-down.ts';
-import { resultOf, type Analyzer } from '../finding.ts';
+import { captioned, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
 export const serviceNameAnalyzer: Analyzer<Service> = {
@@ -13,6 +13,9 @@ export const serviceNameAnalyzer: Analyzer<Service> = {
     const servers = dns ? context.podsBehind(dns).filter(isReady) : [];
     // The other replicas answer until the lost node's is taken out.
     const isPartial = servers.some(({ spec }) => nodeSilent(spec?.nodeName, context));
-    return resultOf(because, service, `The DNS name of ${named(service)} ${isPartial ? 'may' : 'does'} not resolve.`);
+    return captioned(
+      'DNS fails',
+      resultOf(because, service, `The DNS name of ${named(service)} ${isPartial ? 'may' : 'does'} not resolve.`),
+    );
   },
 };

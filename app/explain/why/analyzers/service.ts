@@ -10,7 +10,7 @@ import { policyBlocksEveryone } from '../causes/network-policies.ts';
 import { lossyLink } from '../causes/node-down.ts';
 import { standInPort } from '../causes/ports.ts';
 import { wasRequested } from '../causes/service-use.ts';
-import { asNote, failureFirst, firstFinding, resultOf, type Analyzer } from '../finding.ts';
+import { asNote, captioned, failureFirst, firstFinding, resultOf, type Analyzer } from '../finding.ts';
 import { named } from '../words.ts';
 
 /** Selectors, ports, and the policies and links between clients and the Pods. */
@@ -18,13 +18,13 @@ export const serviceAnalyzer: Analyzer<Service> = {
   kinds: ['Service'],
   analyze(service, context) {
     const { externalName } = service.spec ?? {};
-    const address = addressAsAlias(service);
+    const address = captioned('alias is an address', addressAsAlias(service));
     if (address) return asNote(address, wasRequested(service, lastWriteOf(service), context));
     if (externalName?.includes('.svc')) {
       const target = context.follow(serviceRefOf(externalName));
       const hasFailed = !target?.isNote && wasRequested(service, lastWriteOf(service), context);
       const summary = `${named(service)} is an alias for ${externalName}, which does not work.`;
-      return asNote(resultOf(target, service, summary), hasFailed);
+      return asNote(captioned('alias does not work', resultOf(target, service, summary)), hasFailed);
     }
     const denial = context.noteOnContext(policyBlocksEveryone(service, context));
     const link = firstFinding(
@@ -34,7 +34,7 @@ export const serviceAnalyzer: Analyzer<Service> = {
     );
     return failureFirst(
       unlessIdle(endpointsProblem(service, context), service, context),
-      resultOf(denial, service, `No Pod can connect to ${named(service)}.`),
+      captioned('blocked by a policy', resultOf(denial, service, `No Pod can connect to ${named(service)}.`)),
       resultOf(link, service, `Some connections to ${named(service)} fail.`),
       standInPort(service, context),
     );

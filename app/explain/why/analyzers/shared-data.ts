@@ -12,7 +12,7 @@ import { kubectl, kubectlLogs } from '../../../shared/kubectl.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { isActive, isReady } from '../../objects/pods.ts';
 import { lastErrors, lastWordsOf } from '../causes/log-lines.ts';
-import { about, asNote, firstFinding, type Analyzer, type Finding } from '../finding.ts';
+import { about, asNote, captioned, firstFinding, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 
@@ -38,7 +38,9 @@ export const sharedDataAnalyzer: Analyzer<Pod> = {
   analyze(pod, context) {
     if (!isActive(pod)) return undefined;
     return firstFinding(serversOf(pod, context), (server) =>
-      server.engine === 'mysql' ? lockedOut(server, context) : asNote(secondPostgres(server, context)),
+      server.engine === 'mysql'
+        ? lockedOut(server, context)
+        : asNote(captioned('shares its data', secondPostgres(server, context))),
     );
   },
 };

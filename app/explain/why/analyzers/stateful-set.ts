@@ -17,9 +17,11 @@ export const statefulSetAnalyzer: Analyzer<StatefulSet> = {
       const hasFailed = failed.some(({ host }) => host.split('.').slice(0, 2).includes(ref.name));
       const summary = `The Pods of ${named(set)} are ready, but have no DNS names.`;
       const because = context.missing(ref);
-      return asNote(because && about(set, summary, { because, isUsual }), hasFailed);
+      return asNote(because && about(set, summary, { caption: 'Service is missing', because, isUsual }), hasFailed);
     }
     const summary = `${named(service)} is not headless: its name gives one cluster IP, not the Pods' addresses, and Kubernetes promises DNS names for the Pods only with clusterIP: None.`;
-    return service.spec?.clusterIP === 'None' ? undefined : asNote(about(set, summary, { isUsual }));
+    return service.spec?.clusterIP === 'None'
+      ? undefined
+      : asNote(about(set, summary, { caption: 'Service not headless', isUsual }));
   },
 };

@@ -1,7 +1,7 @@
 // An Ingress, route or Service is no healthier than what it leads to.
 import type { KubeObject, Service, Stored } from '../../../contracts/k8s/index.ts';
 import { isReady } from '../../objects/pods.ts';
-import { asNote, faultOnly, firstFinding, involvesMachine, resultOf, type Finding } from '../finding.ts';
+import { asNote, captioned, faultOnly, firstFinding, involvesMachine, resultOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
 import { routedServices } from './simulator-limits.ts';
@@ -14,7 +14,10 @@ export function faultBehind(object: Stored<KubeObject>, context: Investigation):
   const services = object.kind === 'Service' ? [object as Stored<Service>] : routedServices(object, context);
   const pods = services.flatMap((service) => context.podsBehind(service)).filter(isReady);
   const fault = firstFinding(pods, (pod) => faultOnly(context.diagnose(pod)));
-  const finding = resultOf(fault, object, `${named(object)} sends requests to a Pod that has a fault.`);
+  const finding = captioned(
+    'a Pod has a fault',
+    resultOf(fault, object, `${named(object)} sends requests to a Pod that has a fault.`),
+  );
   // A container goes on serving while its kubelet is away.
   return finding && involvesMachine(finding) ? asNote(finding) : finding;
 }
@@ -32,5 +35,7 @@ export function failingBackends(
       `${named(object)} leads to ${named(service)}, which has a fault.`,
     ),
   );
-  return [...ofServices, faultBehind(object, context)].filter((finding) => finding !== undefined);
+  return [...ofServices.map((one) => captioned('its Service has a fault', one)), faultBehind(object, context)].filter(
+    (finding) => finding !== undefined,
+  );
 }

@@ -58,7 +58,11 @@ export function endpointsProblem(
   if (ready.length === 0) {
     const because = (portProblem?.isNote ? undefined : portProblem) ?? noReadyPods(service, pods, context);
     const commands = [slicesCommand(service)];
-    const finding = about(service, `${named(service)} has no ready endpoints.`, { commands, because });
+    const finding = about(service, `${named(service)} has no ready endpoints.`, {
+      caption: 'no ready endpoints',
+      commands,
+      because,
+    });
     // Providers and charts ship a Service with each DaemonSet for nodes that the cluster may get later.
     const isIdle = because.isNote && because.object?.kind === 'DaemonSet';
     return isIdle ? context.noteOnContext(finding) : { ...finding, isNote: !selector };
@@ -75,7 +79,12 @@ export function endpointsProblem(
   const target = onlyPort ? `port ${onlyPort} of ${named(service)}` : named(service);
   const summary = `Connections to ${target} ${object?.kind === 'Service' && !state ? 'fail' : 'may fail'}.`;
   return failureFirst(
-    about(service, summary, { because: portProblem, onlyPort, isNote: portProblem.isNote }),
+    about(service, summary, {
+      caption: 'connections may fail',
+      because: portProblem,
+      onlyPort,
+      isNote: portProblem.isNote,
+    }),
     outdated,
   );
 }

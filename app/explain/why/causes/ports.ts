@@ -42,6 +42,7 @@ export function listeningNotes(pods: readonly Stored<Pod>[], context: Investigat
     return warning(
       pod,
       `${named(pod)} listens on ${listed(sockets.map(endpointOf))} only, which other Pods cannot reach.`,
+      'listens on localhost',
     );
   if (context.cluster.provider === 'sim') return [];
   if (!sockets) return limit('Orrery has not seen whether the program listens, or on which address and port.');

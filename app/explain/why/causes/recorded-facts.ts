@@ -40,7 +40,7 @@ export function recordedFacts(pods: readonly Stored<Pod>[], context: Investigati
     ({ pod, lastSockets }) => lastSockets[0] && !pod.spec?.hostNetwork && !runsStandIn(pod, context),
   );
   const ports = server && `Container ${server.container.name} last listened on ${portsText(server.lastSockets)}.`;
-  const file = changed ? warning(changed.pod, changedFile(changed)) : [];
+  const file = changed ? warning(changed.pod, changedFile(changed), 'file has changed') : [];
   return [...failedCalls(runs, context), ...limit(setting), ...file, ...info(ports)];
 }
 
@@ -80,7 +80,11 @@ function failedCall(call: Run & Call, context: Investigation): DiagnosisNote {
   if ((context.index(latestSuccesses).get(destinationOf(call)) ?? 0) > at)
     return noteOf('info', { ...finding, summary: `${fact} Another replica has succeeded since.` });
   const cause = context.isPolled ? undefined : faultOnly(causeOfCall(pod, host, port, context));
-  return noteOf('warning', { ...finding, because: cause && rootOf(cause) });
+  return noteOf('warning', {
+    ...finding,
+    caption: port === undefined ? 'name lookup failed' : 'connection failed',
+    because: cause && rootOf(cause),
+  });
 }
 
 function causeOfCall(

@@ -52,8 +52,11 @@ function findingOf(object: Stored<KubeObject>, event: Stored<CoreV1Event>, conte
   const { reason, message = '' } = event;
   const probe = object.kind === 'Pod' ? probeBehind(object, event, context) : undefined;
   const repeats = `${named(object)} keeps getting the warning ${reason}`;
-  if (!probe) return about(object, `${repeats}: ${message}`);
-  return about(object, `${repeats}.`, { because: rootOf(probe).state ? { ...probe, because: undefined } : probe });
+  if (!probe) return about(object, `${repeats}: ${message}`, { caption: reason });
+  return about(object, `${repeats}.`, {
+    caption: 'a probe fails',
+    because: rootOf(probe).state ? { ...probe, because: undefined } : probe,
+  });
 }
 
 function probeBehind(pod: Stored<Pod>, event: CoreV1Event, context: Investigation): Finding | undefined {

@@ -47,7 +47,10 @@ function shadowed(rule: HttpRule, context: Investigation): Finding | undefined {
   const summary = older
     ? `${named(owner)} gets no request for ${host}${path}: ${other} is older, and has the same host and path.`
     : `${named(owner)} and ${other} both have a rule for ${host}${path}, and only one of them gets its requests.`;
-  return about(owner, summary, { commands: [`kubectl get ${owner.kind.toLowerCase()} -A`] });
+  return about(owner, summary, {
+    caption: 'path has a rival',
+    commands: [`kubectl get ${owner.kind.toLowerCase()} -A`],
+  });
 }
 
 function literalWildcard({ owner, path, match }: HttpRule, { cluster }: Investigation): Finding | undefined {
@@ -58,5 +61,5 @@ function literalWildcard({ owner, path, match }: HttpRule, { cluster }: Investig
   if (isUpToController && cluster.provider !== 'sim') return undefined;
   const prefix = path.replace(/\/?[^/]*\*.*/, '') || '/';
   const summary = `In the prefix path ${path} of ${named(owner)}, the * is a plain character and no wildcard. The path ${prefix} matches everything below it.`;
-  return about(owner, summary);
+  return about(owner, summary, { caption: '* is no wildcard' });
 }

@@ -17,9 +17,11 @@ export function unreconciledNotes(object: Stored<KubeObject>, context: Investiga
   const lag = lagOf(object, context);
   if (!lag) return [];
   const mirror = mirrorNote(object as Pod, context);
-  if (mirror) return warning(object, mirror);
+  if (mirror) return warning(object, mirror, 'only a mirror changed');
   const summary = `${lag}.${standInController(object, context)}`;
-  return context.now - lastWriteOf(object) < RECONCILE_MS ? info(summary) : warning(object, summary);
+  return context.now - lastWriteOf(object) < RECONCILE_MS
+    ? info(summary)
+    : warning(object, summary, 'status is out of date');
 }
 
 function lagOf(object: Stored<KubeObject>, context: Investigation): string | undefined {

@@ -14,7 +14,10 @@ const USUAL_LAG_MS = 60_000;
 export function deliveryProblem(object: FluxObject, context: Investigation): Finding | undefined {
   const name = named(object);
   if (object.spec?.suspend)
-    return about(object, `${name} is suspended, so Flux ignores it until spec.suspend is false.`, { isNote: true });
+    return about(object, `${name} is suspended, so Flux ignores it until spec.suspend is false.`, {
+      caption: 'Flux ignores it',
+      isNote: true,
+    });
   const down = fluxControllerDown(object, context);
   if (down) return resultOf(down, object, `The controller for ${name} is not working, so its status is not updated.`);
   const ready = conditionOf(object, 'Ready');

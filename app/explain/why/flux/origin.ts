@@ -43,13 +43,20 @@ export function deliveryNotes(object: Stored<KubeObject>, context: Investigation
   const stuck = applier && faultOnly(deliveryProblem(applier, context));
   if (stuck) {
     const reasons = [...new Set([stuck, rootOf(stuck)])].map(({ summary }) => plainText(summary));
-    return warning(applier, `Flux cannot deliver commits to it, so it may be behind Git. ${reasons.join(' ')}`);
+    return warning(
+      applier,
+      `Flux cannot deliver commits to it, so it may be behind Git. ${reasons.join(' ')}`,
+      'may be behind Git',
+    );
   }
   const carrier = isOfFlux(object) ? object : applier;
   if (!carrier) return [];
   const sourceRef = sourceRefOf(carrier);
   const source = sourceRef ? context.objects.get(sourceRef) : carrier;
-  return [...(source ? warning(source, unfetchedNote(source, context)) : []), ...limit(buildWarning(carrier, context))];
+  return [
+    ...(source ? warning(source, unfetchedNote(source, context), 'behind Git') : []),
+    ...limit(buildWarning(carrier, context)),
+  ];
 }
 
 function buildWarning(kustomization: FluxObject, context: Investigation): string | undefined {
