@@ -92,6 +92,20 @@ export interface OwnRequest extends VisitorResult {
   readonly isOver: boolean;
 }
 
+/** A connection or an HTTP request that has reached a server, whoever sent it. The kubelet's probes are no such requests. */
+export interface Arrival {
+  readonly dialled: string;
+  readonly dialledPort: number;
+  /** The server's address and port, after the Service rules. */
+  readonly address: string;
+  readonly port: number;
+  /** Absent for the connection itself. A request is reported when it begins, and again with its status. */
+  readonly http?: { readonly host: string; readonly path: string; readonly since: number; readonly code?: number };
+}
+
+/** A Pod, a node or `internet`, or a visitor in a node's Pod network. */
+export type Sender = { readonly podIp: string } | { readonly machine: string } | { readonly visitorOn: string };
+
 /** Requests whose path through the cluster's network is observed. They leave nothing in the trace. */
 export interface VisitorsCapability {
   /** On the cluster's clock. A reset or rewind drops the timer. */
@@ -100,4 +114,7 @@ export interface VisitorsCapability {
   send(request: VisitorRequest): Promise<VisitorResult>;
   /** Fires again as the request goes on. */
   readonly onOwnRequest: Event<OwnRequest>;
+  readonly onArrival: Event<Arrival>;
+  /** Whether a TCP connection would be accepted now, whichever endpoint it got. Nothing is sent. */
+  wouldConnect(from: Sender, address: string, port: number): boolean;
 }

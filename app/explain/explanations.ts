@@ -8,10 +8,9 @@ import { Rehearsals } from './rehearsal/rehearsals.ts';
 import { RecentRequests } from './request/recent-requests.ts';
 import { JourneyStore } from './store/journey-store.ts';
 import { LatestRequest } from './traffic/latest-request.ts';
-import { seenRequest } from './traffic/seen-request.ts';
+import { SeenFailures } from './traffic/seen-failures.ts';
 import { SentRequests } from './traffic/sent-requests.ts';
 import { Visitors } from './traffic/visitors.ts';
-import type { Investigation, SeenRequest } from './why/investigation.ts';
 import { clusterTime, Why } from './why/why.ts';
 
 /** The object cache, journeys, Why and visitors of one cluster. Journeys are recorded from now until it is disposed. */
@@ -21,6 +20,7 @@ export class Explanations implements Disposable {
   readonly why: Why;
   readonly visitors: Visitors;
   readonly latestRequest: LatestRequest;
+  readonly seenFailures: SeenFailures;
   readonly recentRequests: RecentRequests;
   readonly sentRequests: SentRequests;
   readonly rehearsals: Rehearsals;
@@ -34,6 +34,7 @@ export class Explanations implements Disposable {
     this.why = new Why(this);
     this.visitors = new Visitors(this);
     this.latestRequest = new LatestRequest(this);
+    this.seenFailures = new SeenFailures(this);
     this.recentRequests = new RecentRequests(cluster);
     this.sentRequests = new SentRequests(cluster);
     this.rehearsals = new Rehearsals(this);
@@ -58,12 +59,6 @@ export class Explanations implements Disposable {
     return visit?.failure && visit.entry.service?.metadata.uid === uid ? Infinity : this.latestRequest.sentAt.get(uid);
   };
 
-  readonly seenRequests = (context: Investigation): readonly SeenRequest[] => {
-    const visit = this.visitors.state === 'off' ? undefined : this.visitors.recent.at(-1);
-    const visited = visit && seenRequest(visit, context);
-    return [...this.latestRequest.results, ...(visited ? [visited] : [])];
-  };
-
   /** The cache, if something has used it. */
   get existingObjects(): ObjectCache | undefined {
     return this.#objects;
@@ -74,6 +69,7 @@ export class Explanations implements Disposable {
     this.visitors.dispose();
     this.rehearsals.dispose();
     this.latestRequest.dispose();
+    this.seenFailures.dispose();
     this.recentRequests.dispose();
     this.#observed?.dispose();
     this.sentRequests.dispose();

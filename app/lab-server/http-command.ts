@@ -51,8 +51,7 @@ async function sendRequest(args: readonly string[], context: LabContext): Promis
   const inside = cluster.capability('inside');
   if (!inside) throw new Error('requests cannot be sent into this cluster');
   const routed = await throughRoute(typed, from, context);
-  const note = (code?: number, body?: string): void =>
-    explanations.latestRequest.noteResult({ to: typed, from }, code, body);
+  const note = (code?: number): void => explanations.latestRequest.noteResult({ to: typed, from }, code);
   const answer = await inside
     .get(routed?.url ?? typed, {
       ...(routed && { headers: { Host: routed.host } }),
@@ -64,7 +63,8 @@ async function sendRequest(args: readonly string[], context: LabContext): Promis
       throw error;
     })
     .finally(noteSent);
-  note(answer.code, answer.body);
+  note(answer.code);
+  explanations.seenFailures.noteBody(answer.code, answer.body);
   return `HTTP ${answer.code}\n${answer.body.trimEnd()}`;
 }
 

@@ -141,7 +141,7 @@ it('calls an Ingress and a Service no healthier than their Pod, also in the view
   expect(await flagsIn('empty')).toEqual(expect.arrayContaining(['Ingress bad', 'Service bad', 'Pod bad']));
 });
 
-it('quotes a failed request until one succeeds, which a change does not replace', async () => {
+it('quotes a failed request, which neither a change nor another page replaces', async () => {
   expect(await lab.run('http answers.example/bad')).toContain('HTTP 500');
   for (const target of ['ingress/web', 'service/web', 'deploy/web'])
     await said('answers', target).toMatch(/^warning: .*latest request .* HTTP 500\. The response says: "out of ink"/);
@@ -149,7 +149,7 @@ it('quotes a failed request until one succeeds, which a change does not replace'
   await lab.apply('answers', route('answers', '/', { annotations: { touched: 'yes' } }));
   await said('answers', 'ingress/web').toMatch(/^warning: .*Ingress web has changed since/);
   await lab.run('http answers.example');
-  for (const target of ['ingress/web', 'service/web', 'deploy/web']) await said('answers', target).toMatch(/^good: /);
+  await said('answers', 'ingress/web').toMatch(/^warning: .*Ingress web for \/bad failed/);
 });
 
 it('does not blame an app for a mistyped path', async () => {
@@ -163,7 +163,7 @@ it('tells a failed connection as past once its cause is gone', async () => {
   await said('repaired', 'service/web').toMatch(/^bad: /);
   await lab.apply('repaired', service({ ports: [{ port: 80, targetPort: 80 }] }));
   await lab.advance(10);
-  await said('repaired', 'service/web').toMatch(/^good: .*latest request .* Something has changed since/);
+  await said('repaired', 'service/web').toMatch(/^good: .*latest request .* The cause is gone/);
 });
 
 it('counts an alias to a missing Service as broken once a request has failed', async () => {

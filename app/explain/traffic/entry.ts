@@ -170,7 +170,7 @@ function entryOfUrl(url: URL, from: string | undefined, context: Investigation):
 }
 
 /** @param named the Service that the URL's host names, which counts where the address is not known */
-function destinationAt(
+export function destinationAt(
   url: URL,
   address: string | undefined,
   named: Stored<Service> | undefined,

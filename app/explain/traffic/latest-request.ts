@@ -4,18 +4,16 @@ import { logDefect } from '../../shared/defect.ts';
 import { objectKey } from '../../shared/diagram/object-key.ts';
 import type { Explanations } from '../explanations.ts';
 import { refOf } from '../objects/object-source.ts';
-import type { Investigation, SeenRequest } from '../why/investigation.ts';
+import type { Investigation } from '../why/investigation.ts';
 import type { Why } from '../why/why.ts';
 import { findEntry, targetOfObject } from './entry.ts';
 import { drawRequest, drawUnobserved, type DrawnRequest } from './own-request.ts';
-import { gistOfResponse, seenRequest } from './seen-request.ts';
 import { mapTraffic } from './traffic-map.ts';
 import type { Visitors } from './visitors.ts';
 import { reportedFailure } from '../request/client-report.ts';
 
 /** Visitors show the present, so a request takes their place on the map only this long. */
 const HIDES_VISITORS_MS = 60_000;
-const KEPT_RESULTS = 100;
 
 interface Latest {
   readonly draw: (context: Investigation) => DrawnRequest | undefined;
@@ -23,8 +21,6 @@ interface Latest {
   /** The paths that were open and blocked when it was sent. */
   paths?: string | undefined;
   firstDrawnAt?: number;
-  /** How the body of its response begins. */
-  quote?: string | undefined;
 }
 
 /** The learner's latest request. It is forgotten when its paths change, because its result then says nothing about them. */
@@ -38,8 +34,6 @@ export class LatestRequest implements Disposable {
   lastTarget: string | undefined;
   /** When the learner last sent a request to an object, by its uid. */
   readonly sentAt = new Map<string, number>();
-  /** What became of this request and those before it, oldest first. */
-  results: readonly SeenRequest[] = [];
 
   constructor({ cluster, why, visitors }: Pick<Explanations, 'cluster' | 'why' | 'visitors'>) {
     this.#visitors = visitors;
@@ -51,13 +45,7 @@ export class LatestRequest implements Disposable {
         this.#take({ draw: (context) => drawRequest(request, context), isLabHttp: request.isLabHttp }),
       ),
     );
-    this.#life.add(
-      cluster.onDidChangeStatus(({ state }) => {
-        if (state !== 'starting') return;
-        this.forget();
-        this.results = [];
-      }),
-    );
+    this.#life.add(cluster.onDidChangeStatus(({ state }) => state === 'starting' && this.forget()));
   }
 
   draw(context: Investigation): DrawnRequest | undefined {
@@ -67,9 +55,6 @@ export class LatestRequest implements Disposable {
     if (drawn.asked) this.lastTarget = targetOfObject(refOf(drawn.asked));
     const paths = pathsOf(drawn.map);
     latest.paths ??= paths;
-    const isNew = latest.firstDrawnAt === undefined;
-    const result = isNew && drawn.outcome && seenRequest(drawn.outcome, context, () => latest.quote);
-    if (result) this.results = [...this.results, result].slice(-KEPT_RESULTS);
     latest.firstDrawnAt ??= context.now;
     if (drawn.asked) this.sentAt.set(drawn.asked.metadata.uid, latest.firstDrawnAt);
     const isOld = this.#visitors.state === 'on' && context.now - latest.firstDrawnAt > HIDES_VISITORS_MS;
@@ -79,9 +64,8 @@ export class LatestRequest implements Disposable {
     return undefined;
   }
 
-  /** What `lab http` got. A cluster that observes requests misses only the body. @param code undefined: no response */
-  noteResult(target: TrafficTarget, code: number | undefined, body = ''): void {
-    if (this.#latest) this.#latest.quote = gistOfResponse(body);
+  /** What `lab http` got, for a cluster that does not observe requests. @param code undefined: no response */
+  noteResult(target: TrafficTarget, code: number | undefined): void {
     if (this.#visitors.state !== 'unavailable') return;
     const failure = reportedFailure(code, false);
     if (failure) this.#take({ draw: (context) => drawUnobserved(target, failure, context) });

@@ -21,9 +21,11 @@ export interface DrawnRequest extends MappedTraffic {
   /** Why it failed. */
   readonly explain: (context: Investigation) => Finding | undefined;
   readonly request: NonNullable<TrafficView['request']>;
-  /** Undefined if its packets were not seen. */
-  readonly outcome?: Outcome;
 }
+
+/** Without HTTP, or before the program gives up, a connection without a response is no failure. */
+export const isStillOpen = ({ connections, code, http, isOver }: OwnRequest): boolean =>
+  connections.at(-1)?.outcome === 'connected' && code === undefined && !(http && isOver);
 
 /** Undefined if there is no way to draw. */
 export function drawRequest(own: OwnRequest, context: Investigation): DrawnRequest | undefined {
@@ -32,12 +34,10 @@ export function drawRequest(own: OwnRequest, context: Investigation): DrawnReque
   const client = entry.clients[0]!;
   const seen = outcomeOf(entry, client, own, context);
   const { lookup, connections } = own;
-  // Without HTTP, or before the program gives up, a connection without a response is no failure.
-  const isOpen = connections.at(-1)?.outcome === 'connected' && own.code === undefined && !(own.http && own.isOver);
   const outcome =
     lookup && connections.length === 0 && !seen.failure?.isOfLookup
       ? { ...seen, path: [clientStation(entry, client), DNS_STATION], failure: lookupFailure(own, lookup, context) }
-      : { ...seen, failure: isOpen ? undefined : seen.failure };
+      : { ...seen, failure: isStillOpen(own) ? undefined : seen.failure };
   const { map, pods } = mapTraffic(entry, context, seen.failure?.isOfLookup ? [seen] : []);
   const stations = map.stations.map((station) =>
     station.id === DNS_STATION && lookup?.answer ? { ...station, detail: 'answered the client' } : station,
@@ -46,7 +46,6 @@ export function drawRequest(own: OwnRequest, context: Investigation): DrawnReque
   return {
     asked: entry.rule?.owner ?? entry.service,
     explain: (fresh) => whyFailed(outcome, fresh),
-    outcome,
     pods,
     map: { ...map, stations },
     request: { path, failure, summary: summaryOf(own, outcome) },

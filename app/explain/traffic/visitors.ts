@@ -46,6 +46,8 @@ export class Visitors implements Disposable {
   readonly onDidSwitch = this.#onDidSwitch.event;
   readonly #onDidStartByCommand = new Emitter<void>();
   readonly onDidStartByCommand = this.#onDidStartByCommand.event;
+  readonly #onDidFail = new Emitter<Outcome>();
+  readonly onDidFail = this.#onDidFail.event;
   #target: TrafficTarget | undefined;
   #isOn = false;
   #timer: { readonly dueAt: number; readonly handle: Disposable } | undefined;
@@ -238,6 +240,7 @@ export class Visitors implements Disposable {
     if (outcome.failure) results.failed++;
     else if (name) results.byPod.set(name, (results.byPod.get(name) ?? 0) + 1);
     results.recent = [...results.recent, { ...outcome, seq: ++this.#seq, turn, tookMs }].slice(-KEPT_VISITS);
+    if (outcome.failure) this.#onDidFail.fire(outcome);
   }
 
   /** Visitors do not learn that their target was deleted or has lost its address. They keep using the old one. */

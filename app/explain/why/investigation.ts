@@ -15,6 +15,7 @@ import { notYetInstalled } from './causes/helm.ts';
 import { ifOutdated, type Change, type Failure } from './evidence.ts';
 import { about, asNote, firstFinding, type Analyzer, type Finding } from './finding.ts';
 import { LabelIndex } from './label-index.ts';
+import type { FailureRecord } from './lifetime/seen-failure.ts';
 import type { LogTail } from './log-tail.ts';
 import type { LookUp } from './look-ups.ts';
 import { isSimilar, listed, named } from './words.ts';
@@ -35,27 +36,7 @@ export interface InvestigationOptions {
   readonly versions?: (object: KubeObject) => readonly ObjectVersion[];
   /** When the learner or the visitors last sent a request to it. */
   readonly requestedAt?: (service: KubeObject) => number | undefined;
-  /** The latest requests of the learner and the visitors, oldest first. */
-  readonly seenRequests?: ((context: Investigation) => readonly SeenRequest[]) | undefined;
-}
-
-/** A request that went to or through some objects. */
-export interface SeenRequest {
-  /** On the cluster's clock. */
-  readonly at: number;
-  /** Of the objects about which its result says something. */
-  readonly uids: ReadonlySet<string>;
-  readonly failure?: {
-    readonly summary: string;
-    /** The app itself answered with an error, which no object can show to be over. */
-    readonly isAnswer: boolean;
-    /** Its root cause when it was sent, if one was found. */
-    readonly cause: Finding | undefined;
-    /** Its root cause now. */
-    readonly explain: (context: Investigation) => Finding | undefined;
-    /** How the response begins. */
-    readonly quote: () => string | undefined;
-  };
+  readonly seenFailures?: FailureRecord | undefined;
 }
 
 const podsByLabels = ({ objects }: Investigation): LabelIndex<Stored<Pod>> =>
@@ -72,7 +53,7 @@ export class Investigation extends ObjectIndex {
   readonly read: NonNullable<InvestigationOptions['read']>;
   readonly versions: NonNullable<InvestigationOptions['versions']>;
   readonly requestedAt: InvestigationOptions['requestedAt'];
-  readonly seenRequests: InvestigationOptions['seenRequests'];
+  readonly seenFailures: InvestigationOptions['seenFailures'];
   /** The window asks again and again, so costly questions are left out. */
   readonly isPolled: boolean;
   readonly now: number;
@@ -101,7 +82,7 @@ export class Investigation extends ObjectIndex {
     const known = new Map<KubeObject, readonly ObjectVersion[]>();
     this.versions = (object) => known.get(object) ?? known.set(object, versions(object)).get(object)!;
     this.requestedAt = options.requestedAt;
-    this.seenRequests = options.seenRequests;
+    this.seenFailures = options.seenFailures;
     this.now = now;
     this.#analyzers = analyzers;
     this.standIns = new Set(cluster.capability('standIns')?.list());

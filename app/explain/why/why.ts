@@ -45,7 +45,7 @@ interface WhySources {
   readonly journeys: JourneyStore;
   readonly versions?: Investigation['versions'];
   readonly requestedAt?: Investigation['requestedAt'];
-  readonly seenRequests?: Investigation['seenRequests'];
+  readonly seenFailures?: Investigation['seenFailures'];
 }
 
 interface ProblemList {
@@ -201,10 +201,10 @@ export class Why {
   /** Without waiting for the API server. */
   lastKnown(log?: Investigation['logIfRead'], lookUp?: LookUp): Investigation {
     const cluster = this.#cluster;
-    const { objects, versions, requestedAt, seenRequests } = this.#sources;
+    const { objects, versions, requestedAt, seenFailures } = this.#sources;
     // What the window polls reads nothing but the cache.
     const readers = lookUp && { lookUp, read: (ref: ObjectRef) => objects.read(ref) };
-    const sources = { cluster, objects, log, versions, requestedAt, seenRequests, ...readers };
+    const sources = { cluster, objects, log, versions, requestedAt, seenFailures, ...readers };
     return new Investigation({ ...sources, analyzers: ANALYZERS, now: clusterTime(cluster) });
   }
 

@@ -1,5 +1,6 @@
 import type { Event } from '../../base/lifecycle/index.ts';
 import type {
+  Arrival,
   ConnectionAttempt,
   ObservedConnection,
   VisitorOrigin,
@@ -13,6 +14,7 @@ import { resolveBy } from '../network/dns/resolver.ts';
 import { INTERNET, type SimCluster } from '../assembly/sim-cluster.ts';
 import { fetchOver } from '../userland/http-server.ts';
 import { placeOf } from './place.ts';
+import { wouldConnect } from './would-connect.ts';
 
 /** A lost SYN is sent again after one second. A visitor has left by then, so a lost packet is a failed request. */
 const CONNECT_TIMEOUT_MS = 1_000;
@@ -21,7 +23,11 @@ const REQUEST_TIMEOUT_MS = 3_000;
 type Place = Awaited<ReturnType<typeof placeOf>>;
 
 /** @param current the simulator: a reset replaces it */
-export function simVisitors(current: () => SimCluster, onPodRequest: Event<PodRequest>): VisitorsCapability {
+export function simVisitors(
+  current: () => SimCluster,
+  onPodRequest: Event<PodRequest>,
+  onArrival: Event<Arrival>,
+): VisitorsCapability {
   const allPods = (): readonly Stored<Pod>[] => current().apiServer.cache.list('pods') as readonly Stored<Pod>[];
   return {
     onOwnRequest: (listener) =>
@@ -34,6 +40,8 @@ export function simVisitors(current: () => SimCluster, onPodRequest: Event<PodRe
         if (request.isEcho && !connections[0]?.pod) return;
         if (client || !request.client) listener({ ...request, client, connections });
       }),
+    onArrival,
+    wouldConnect: (from, address, port) => wouldConnect(current(), from, address, port),
     schedule: (delayMs, callback) => current().clock.schedule(delayMs, callback),
     async send(request) {
       const sim = current();

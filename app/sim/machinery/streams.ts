@@ -136,6 +136,8 @@ export interface Connection {
   readonly endpointIp?: string;
   /** At the server's end, if the request's path is being recorded. */
   readonly capture?: Capture | undefined;
+  /** At the server's end, for explanations: an HTTP request has come. @returns what to call with its status */
+  readonly noteRequest?: ((host: string | undefined, target: string) => (code: number) => void) | undefined;
   /** For a client with heartbeats of its own: the connection ends once data for it has been held up this long. */
   giveUpAfter?(timeoutMs: number): void;
   close(): void;

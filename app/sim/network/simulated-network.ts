@@ -1,6 +1,6 @@
 import type { PacketStep } from '../../contracts/inspection/packet-step.ts';
 import type { Clock, Random } from '../../base/clock/index.ts';
-import type { ConnectionOutcome } from '../../cluster/visitors.ts';
+import type { Arrival as ReportedArrival, ConnectionOutcome } from '../../cluster/visitors.ts';
 import type { Capture } from '../machinery/capture.ts';
 import type { Connection } from '../machinery/streams.ts';
 import {
@@ -12,6 +12,7 @@ import {
   type PortMapping,
   type Protocol,
 } from './network.ts';
+import { requestReporter } from './path/arrivals.ts';
 import { connect } from './path/connection.ts';
 import { NetworkFaults } from './path/faults.ts';
 import { Namespace, type Listener, type NetworkObserver, type Wires } from './path/namespace.ts';
@@ -59,6 +60,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
   readonly faults: NetworkFaults;
   readonly links: Links;
   observer: NetworkObserver | undefined;
+  onArrival: ((arrival: ReportedArrival) => void) | undefined;
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #nodes = new Map<string, NodeWires>();
@@ -495,12 +497,18 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
     ];
     if (protocol === 'tcp' && upDelayMs + downDelayMs > 0) await this.#clock.sleep(upDelayMs + downDelayMs);
     const localPort = from.nextPort();
+    const [dialledHost = '', dialledPort] = dialled.split(':');
+    // A port-forward dials the loopback address, which does not say whose it is.
+    const named = (one: string): string => (one === LOOPBACK ? (target.addresses[0] ?? one) : one);
+    const way = { dialled: named(dialledHost), dialledPort: Number(dialledPort), address: named(address), port };
+    const report = protocol === 'tcp' ? this.onArrival : undefined;
     const { client, server } = connect({
       clock: this.#clock,
       clientAddress: `${source}:${localPort}`,
       serverAddress: dialled,
       endpointIp: address,
       capture,
+      noteRequest: report && requestReporter(way, this.#clock, report),
       link: from.node === via && via === target.node ? undefined : this.links.between(from.node, target.node, via),
       isDatagram: protocol === 'udp',
       upDelayMs,
@@ -510,7 +518,6 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
         target.forget(server);
       },
     });
-    const [dialledHost = '', dialledPort] = dialled.split(':');
     from.track(client, {
       protocol,
       state: 'ESTAB',
@@ -526,6 +533,7 @@ export class SimulatedNetwork implements ClusterNetwork, Wires {
       process: listener.process,
     });
     if (protocol === 'tcp') this.observer?.connected(from.addresses[0]!, address);
+    report?.(way);
     listener.accept(server);
     return client;
   }

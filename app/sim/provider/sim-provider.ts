@@ -207,7 +207,7 @@ export class SimProvider implements Cluster {
         () => this.sim,
         (request) => this.controls.requests.fire(request),
       ),
-      visitors: simVisitors(() => this.sim, this.controls.requests.event),
+      visitors: simVisitors(() => this.sim, this.controls.requests.event, this.controls.arrivals.event),
       network,
       wires: network,
       machines: simMachineAccess(
@@ -407,6 +407,7 @@ export class SimProvider implements Cluster {
     life.add(sim.clock.onDidChange(() => this.#onDidChangeTime.fire(this.#fastForward.chosenState(sim.clock))));
     life.add(sim.apiServer.notices.subscribe((notice) => this.#options.onNotice?.(notice)));
     life.add(this.controls.requests.event((request) => noteRequest(sim, request)));
+    sim.network.onArrival = (arrival) => this.controls.arrivals.fire(arrival);
     life.add(sim.onDidChangeComponents(() => this.#partsChanged()));
     const listenAtStart = this.#entrance ? undefined : this.#options.listen;
     const { server, kubeconfig } = await (listenAtStart?.(sim) ?? listen(sim, this.#entrance));

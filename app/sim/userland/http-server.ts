@@ -144,10 +144,13 @@ async function serveRequests(
     }
     const request = { ...head, body: new Uint8Array(Buffer.from(buffered.slice(end + 4, end + 4 + length), 'latin1')) };
     buffered = buffered.slice(end + 4 + length);
+    const isProbe = request.headers['user-agent']?.startsWith('kube-probe');
+    const noteStatus = isProbe ? undefined : connection.noteRequest?.(request.headers['host'], request.path);
     const waiting = work && work.process.compute(work.milliseconds);
     if (waiting) await waiting.catch(() => {});
     if (work?.process.ended) return connection.close();
     const response = await answer(request);
+    noteStatus?.(response.status);
     const keepAlive =
       !work?.closes && request.version === 'HTTP/1.1' && request.headers['connection']?.toLowerCase() !== 'close';
     const { 'Content-Length': _, ...bare } = response.headers;

@@ -21,6 +21,7 @@ import {
   type Finding,
 } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { standingLines } from '../lifetime/log-lines.ts';
 import { named } from '../words.ts';
 
 /** A program that keeps running has coped with these. */
@@ -83,18 +84,14 @@ function aboutToRestart(pod: Stored<Pod>, container: Container, context: Investi
 }
 
 function loggedError(pod: Stored<Pod>, container: Container, context: Investigation): Finding | undefined {
-  const lines = context.log({ pod: refOf(pod), container: container.name, previous: false });
-  // A request that succeeded since shows that an earlier 403 was fixed.
-  const lastServed = lines.findLastIndex((line) => /"GET \/ HTTP\S+" [23]\d\d /.test(line));
+  const lines = standingLines(pod, container.name, context);
   const lasting = lastingErrors(lines);
   const isCopedWith = (line: string): boolean =>
     COPED_WITH.test(line) ||
     // nginx keeps running without its workers.
     (/not permitted/i.test(line) && levelOf(line) !== 'fatal') ||
     (/permission denied/i.test(line) && !lasting.includes(line));
-  const errors = lines.filter((line, index) =>
-    line.includes('directory index of') ? index > lastServed : !isCopedWith(line),
-  );
+  const errors = lines.filter((line) => !isCopedWith(line));
   const serious = new Set(withoutWarnings(lines));
   const logged = (what: 'errors' | 'warnings', own: readonly string[]): Finding | undefined => {
     const because = causeInLog(pod, container, own, context);
@@ -102,6 +99,7 @@ function loggedError(pod: Stored<Pod>, container: Container, context: Investigat
     return about(pod, `${named(pod)} is running, but container ${container.name} logs ${what}.`, {
       commands: [kubectlLogs(refOf(pod), container.name, false)],
       because,
+      caption: `logs ${what}`,
     });
   };
   return (

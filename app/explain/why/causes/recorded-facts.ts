@@ -11,6 +11,8 @@ import { containersOf } from '../../objects/pods.ts';
 import { serviceRefOf } from '../../objects/routes.ts';
 import { about, faultOnly, rootOf, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
+import { wouldSucceed } from '../lifetime/calls.ts';
+import { standingOf } from '../lifetime/seen-failure.ts';
 import { info, limit, noteOf, warning } from '../note.ts';
 import { named } from '../words.ts';
 import { activityOf } from './activity-of.ts';
@@ -77,8 +79,13 @@ function failedCall(call: Run & Call, context: Investigation): DiagnosisNote {
   if (outside) return noteOf('limit', { ...finding, because: outside });
   // The Ingress controller's failed connections are those of the apps behind it.
   if (isSystemObject(refOf(pod))) return noteOf('info', finding);
-  if ((context.index(latestSuccesses).get(destinationOf(call)) ?? 0) > at)
+  const hasSucceededSince = (context.index(latestSuccesses).get(destinationOf(call)) ?? 0) > at;
+  const isCauseGone = (): boolean => wouldSucceed(call, pod, context);
+  const standing = standingOf({ hasSucceededSince, isCauseGone }, context);
+  if (standing === 'succeeded')
     return noteOf('info', { ...finding, summary: `${fact} Another replica has succeeded since.` });
+  if (standing !== 'stands')
+    return noteOf('info', { ...finding, summary: `${fact} The cause is gone, and it has not tried since.` });
   const cause = context.isPolled ? undefined : faultOnly(causeOfCall(pod, host, port, context));
   return noteOf('warning', {
     ...finding,

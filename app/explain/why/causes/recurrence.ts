@@ -12,6 +12,8 @@ export interface Series {
   readonly last: number;
 }
 
+export const isFrequent = ({ count }: Series): boolean => count >= LEAST_COUNT;
+
 /** Whether a failure has come often, and the time for the next has not passed yet. */
 export function stillRecurs({ count, first, last }: Series, now: number): boolean {
   if (count < LEAST_COUNT) return false;

@@ -85,7 +85,10 @@ export class Proxy {
       if (!request) return connection.close();
       const { clock } = this.#options;
       const startedAt = clock.now();
+      const [, host] = request.headers.find(([name]) => name.toLowerCase() === 'host') ?? [];
+      const noteStatus = connection.noteRequest?.(host, request.path);
       const { answer, route, target } = await this.#answer(request, port, connection);
+      noteStatus?.(answer.status);
       const isKept = writeAnswer(connection, request, answer);
       this.#log(request, connection.remoteAddress, answer, route, target, clock.now() - startedAt);
       if (!isKept) return connection.close();

@@ -148,7 +148,7 @@ describe('DNS while the only control plane node is off', () => {
 
   async function failedVisits(): Promise<number> {
     bench.cluster.machines.setPower('control-plane', false);
-    const visitors = simVisitors(() => bench.cluster, new Emitter<never>().event);
+    const visitors = simVisitors(() => bench.cluster, new Emitter<never>().event, new Emitter<never>().event);
     const request = { url: 'http://web.default', origin: { type: 'node', node: 'worker-1' } } as const;
     const visits = Promise.all(Array.from({ length: 20 }, () => visitors.send(request)));
     await bench.pass(5);

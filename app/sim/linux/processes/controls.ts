@@ -1,5 +1,6 @@
 import { Emitter } from '../../../base/lifecycle/index.ts';
 import type { ContainerEvent } from '../../../cluster/node-history.ts';
+import type { Arrival } from '../../../cluster/visitors.ts';
 import { BROKEN_CONTAINER } from '../../../shared/rehearsal.ts';
 import type { PodRequest } from '../../machinery/pods/pod-request.ts';
 import { NotSimulatedLog } from '../../machinery/not-simulated.ts';
@@ -19,6 +20,7 @@ export class ProgramControls {
   readonly standIns = new StandInPods();
   /** What the learner sends from Pods. */
   readonly requests = new Emitter<PodRequest>();
+  readonly arrivals = new Emitter<Arrival>();
   /** The running instances of CoreDNS, by `namespace/name`. */
   readonly dnsServers = new Map<string, { readonly isReady: boolean }>();
   readonly images: OwnImages | undefined;

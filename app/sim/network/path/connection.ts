@@ -75,6 +75,7 @@ export interface PairOptions {
   readonly serverAddress: string;
   readonly endpointIp?: string;
   readonly capture?: Capture | undefined;
+  readonly noteRequest?: Connection['noteRequest'];
   readonly upDelayMs: number;
   readonly downDelayMs: number;
   /** Absent within one machine. */
@@ -91,6 +92,7 @@ export function connect({
   serverAddress,
   endpointIp,
   capture,
+  noteRequest,
   upDelayMs,
   downDelayMs,
   link,
@@ -123,6 +125,6 @@ export function connect({
   };
   return {
     client: { input: down, output: up, remoteAddress: serverAddress, endpointIp, giveUpAfter, close: closeClient },
-    server: { input: up, output: down, remoteAddress: clientAddress, capture, close: closeServer },
+    server: { input: up, output: down, remoteAddress: clientAddress, capture, noteRequest, close: closeServer },
   };
 }

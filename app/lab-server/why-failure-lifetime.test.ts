@@ -1,0 +1,269 @@
+// How long a seen failure colours an object. Each case has its own namespace of one cluster.
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { setDisposableTracker } from '../base/lifecycle/index.ts';
+import type { Pod, Service } from '../contracts/k8s/index.ts';
+import { toneOf } from '../shared/diagnosis-tone.ts';
+import {
+  DELIVERY,
+  denyAll,
+  deployment,
+  ingress,
+  manifest,
+  podSpec,
+  script,
+  service,
+  TestLab,
+  type Manifest,
+} from './testing.ts';
+
+const PODS = { group: '', version: 'v1', resource: 'pods' };
+const SERVICES = { group: '', version: 'v1', resource: 'services' };
+const POLICIES = { group: 'networking.k8s.io', version: 'v1', resource: 'networkpolicies' };
+
+/** Its page /cgi-bin/orders needs Service db, and fails as long as the file /tmp/broken exists. */
+const ORDERS = `#!/bin/sh
+fail() { echo "error: $1" >&2; printf 'Status: 503\\r\\n\\r\\n%s' "$1"; exit; }
+[ ! -f /tmp/broken ] || fail "out of ink"
+nc -z -w 1 db 6379 || fail "could not connect to db:6379"
+printf 'Content-Type: text/plain\\r\\n\\r\\nok'`;
+const SERVE = 'mkdir -p /w/cgi-bin; cd /w; echo hi >index.html; echo "$ORDERS" >cgi-bin/orders; chmod +x cgi-bin/*';
+const shop = (first = 'true'): Manifest[] => [
+  deployment({ ...script(`${first}; ${SERVE}; httpd -f -p 80 -h /w`), env: [{ name: 'ORDERS', value: ORDERS }] }),
+  service(),
+];
+const podNamed = (name: string, container: object): Manifest => ({
+  kind: 'Pod',
+  metadata: { name, labels: { app: name } },
+  spec: podSpec(container),
+});
+const DB_POD = podNamed('db', { image: 'redis:7' });
+const DB_SERVICE = manifest('Service', 'db', { spec: { selector: { app: 'db' }, ports: [{ port: 6379 }] } });
+const DB = [DB_POD, DB_SERVICE];
+const BROKEN_SHOP = [...shop('touch /tmp/broken'), ...DB];
+const IDLE = script('sleep 99999');
+const admitting = (app: string): Manifest =>
+  manifest('NetworkPolicy', 'deny', {
+    spec: {
+      podSelector: { matchLabels: { app: 'web' } },
+      ingress: [{ from: [{ podSelector: { matchLabels: { app } } }] }],
+    },
+  });
+const GUARDED = [deployment(), service(), podNamed('friend', IDLE), podNamed('stranger', IDLE), admitting('friend')];
+const SLOW = deployment({ readinessProbe: { httpGet: { port: 80 }, initialDelaySeconds: 40 } });
+
+function routeOf(namespace: string, ...paths: string[]): Manifest {
+  const backend = { service: { name: 'web', port: { number: 80 } } };
+  const http = { paths: paths.map((path) => ({ path, pathType: 'Prefix', backend })) };
+  return ingress(80, { ingressClassName: 'nginx', rules: [{ host: `${namespace}.example`, http }] });
+}
+
+const CASES: Record<string, Manifest[]> = {
+  'by-container': GUARDED,
+  'policy-deleted': GUARDED,
+  'wrong-repair': GUARDED,
+  'by-check': BROKEN_SHOP,
+  'by-visitors': BROKEN_SHOP,
+  'by-forward': BROKEN_SHOP,
+  'by-route': [...BROKEN_SHOP, routeOf('by-route', '/')],
+  'other-page': BROKEN_SHOP,
+  replaced: BROKEN_SHOP,
+  'of-visitors': BROKEN_SHOP,
+  rewound: BROKEN_SHOP,
+  'db-comes': [...shop(), DB_SERVICE],
+  'name-comes': shop(),
+  'only-check': [deployment(), service(), denyAll('Ingress'), admitting('friend'), podNamed('friend', IDLE)],
+  'check-needs-db': shop(),
+  mistakes: [
+    deployment(
+      { volumeMounts: [{ name: 'v', mountPath: '/usr/share/nginx/html/uploads' }] },
+      { volumes: [{ name: 'v', emptyDir: {} }] },
+    ),
+    service(),
+    ...DB,
+  ],
+};
+
+let lab: TestLab;
+beforeAll(async () => {
+  lab = await TestLab.start(2);
+  for (const [namespace, manifests] of Object.entries(CASES)) await lab.apply(namespace, ...manifests);
+  await lab.advance(60);
+}, 120_000);
+// The tests share a running cluster.
+beforeEach(() => void setDisposableTracker(undefined));
+afterAll(() => lab.close());
+
+async function answer(namespace: string, target: string): Promise<string> {
+  const diagnosis = await lab.why(`${target} -n ${namespace}`);
+  return `${toneOf(diagnosis)}: ${diagnosis.summary}`;
+}
+const said = (namespace: string, target = 'service/web'): ReturnType<typeof expect.poll<string>> =>
+  expect.poll(() => answer(namespace, target), DELIVERY);
+const FORGOTTEN = /^good: (?!.*(latest request|logging))/;
+const PAST = /^good: .*latest request .*cause is gone, and nothing has been tried since/;
+
+/** Skips the time for which a request may wait. */
+async function skipping<T>(request: Promise<T>): Promise<T> {
+  let isOver = false;
+  const result = request.finally(() => (isOver = true));
+  while (!isOver) await lab.advance(1);
+  return result;
+}
+const request = (line: string): Promise<string> => skipping(lab.run(`http ${line}`));
+const check = (url: string): Promise<number | undefined> =>
+  skipping(
+    lab.cluster
+      .capability('inside')
+      .get(url, { silent: true })
+      .then(({ code }) => code)
+      .catch(() => undefined),
+  );
+
+async function podOf(namespace: string, app: string): Promise<Pod> {
+  const { items } = await lab.cluster.client.list({ ...PODS, namespace }, { labelSelector: `app=${app}` });
+  return items[0] as Pod;
+}
+
+/** As a probe's or hook's command would, so that it is no request of the learner. */
+async function runIn(namespace: string, app: string, line: string): Promise<void> {
+  const { spec, status } = await podOf(namespace, app);
+  const id = status!.containerStatuses![0]!.containerID!.split('//')[1]!;
+  const { engine } = lab.cluster.sim.nodes.find(({ config }) => config.name === spec?.nodeName)!;
+  expect((await skipping(engine.execSync(id, ['sh', '-c', line], 10))).exitCode).toBe(0);
+}
+
+async function failOrders(namespace: string, host = `web.${namespace}`): Promise<void> {
+  for (let turn = 0; turn < 3; turn++) expect(await request(`${host}/cgi-bin/orders`)).toContain('HTTP 503');
+}
+
+async function blockStranger(namespace: string): Promise<void> {
+  await request(`web.${namespace} ${namespace}/stranger`);
+  await said(namespace).toMatch(/^warning: .*NetworkPolicy blocked the connection.*no rule allows/);
+}
+
+it('ends when a container succeeds by the same Service', async () => {
+  await blockStranger('by-container');
+  await runIn('by-container', 'friend', 'wget -qO- web');
+  await said('by-container').toMatch(FORGOTTEN);
+});
+
+it('is told as past once the policy is deleted', async () => {
+  await blockStranger('policy-deleted');
+  await lab.cluster.client.delete({ ...POLICIES, namespace: 'policy-deleted' }, 'deny');
+  await lab.advance(5);
+  await said('policy-deleted').toMatch(PAST);
+});
+
+it('outlasts a wrong repair, and a new Pod behind the same policy', async () => {
+  await blockStranger('wrong-repair');
+  await lab.apply('wrong-repair', admitting('web'), deployment({ image: 'nginx:1.26' }));
+  await lab.advance(60);
+  await said('wrong-repair').toMatch(/^warning: .*latest request/);
+});
+
+it.each([
+  ['by-check', () => check('http://web.by-check/cgi-bin/orders')],
+  ['by-forward', () => runIn('by-forward', 'web', 'wget -qO- 127.0.0.1/cgi-bin/orders')],
+  [
+    'by-visitors',
+    async () => {
+      lab.context.explanations.visitors.start({ to: 'http://web.by-visitors/cgi-bin/orders' });
+      await lab.advance(3);
+      lab.context.explanations.visitors.stop();
+    },
+  ],
+])('ends with its log lines after a success %s', async (namespace, succeed) => {
+  await failOrders(namespace);
+  await runIn(namespace, 'web', 'rm /tmp/broken');
+  await said(namespace, 'deploy/web').toMatch(/^warning: .*answered with HTTP 503.*keeps logging an error/);
+  await succeed();
+  for (const target of ['service/web', 'deploy/web']) await said(namespace, target).toMatch(FORGOTTEN);
+});
+
+it('ends at an Ingress and behind it when a check succeeds through it', async () => {
+  await failOrders('by-route', 'by-route.example');
+  await said('by-route', 'ingress/web').toMatch(/^warning: .*to Ingress web for \/cgi-bin\/orders failed/);
+  await runIn('by-route', 'web', 'rm /tmp/broken');
+  expect(await request('by-route.example/cgi-bin/orders')).toContain('HTTP 200');
+  for (const target of ['ingress/web', 'service/web', 'deploy/web']) await said('by-route', target).toMatch(FORGOTTEN);
+});
+
+it('outlasts the success of another page, and its log lines outlast the wait', async () => {
+  await failOrders('other-page');
+  expect(await request('web.other-page')).toContain('HTTP 200');
+  await lab.advance(120);
+  await said('other-page', 'deploy/web').toMatch(/^warning: .*HTTP 503.*keeps logging an error: error: out of ink/);
+}, 60_000);
+
+it('is told as past once the Pod that answered is gone, and says whether anybody has tried since', async () => {
+  await failOrders('replaced');
+  await lab.cluster.client.delete({ ...PODS, namespace: 'replaced' }, (await podOf('replaced', 'web')).metadata!.name!);
+  await lab.advance(45);
+  for (const target of ['service/web', 'deploy/web'])
+    await said('replaced', target).toMatch(/^good: .*Pod web-\S+ is gone .*nothing has been tried since/);
+  expect(await check('http://web.replaced/cgi-bin/orders')).toBe(503);
+  await said('replaced').toMatch(/^good: .*no request has succeeded since/);
+  await failOrders('replaced');
+  await said('replaced').toMatch(/^warning: /);
+});
+
+it('outlasts the visitors who saw it', async () => {
+  lab.context.explanations.visitors.start({ to: 'http://web.of-visitors/cgi-bin/orders' });
+  await lab.advance(3);
+  lab.context.explanations.visitors.stop();
+  await said('of-visitors').toMatch(/^warning: .*latest request .*HTTP 503/);
+});
+
+it.each([
+  ['db-comes', [DB_POD]],
+  ['name-comes', DB],
+])('is past, with its log lines and connection, once the database is there: %s', async (namespace, missing) => {
+  await failOrders(namespace);
+  await said(namespace, 'deploy/web').toMatch(/^(bad|warning): /);
+  await lab.apply(namespace, ...missing);
+  await lab.advance(20);
+  for (const target of ['service/web', 'deploy/web']) await said(namespace, target).toMatch(PAST);
+});
+
+it('is past after a request that came too early, by every way in', async () => {
+  const ways = { 'early-ip': 'ClusterIP', 'early-node': 'NodePort', 'early-lb': 'LoadBalancer' };
+  for (const [namespace, type] of Object.entries(ways)) await lab.apply(namespace, SLOW, service({ type }));
+  await lab.apply('early-route', SLOW, service(), routeOf('early-route', '/'));
+  await lab.advance(20);
+  const read = (namespace: string): Promise<Service | undefined> =>
+    lab.cluster.client.get({ ...SERVICES, namespace }, 'web');
+  const nodePort = (await read('early-node'))!.spec!.ports![0]!.nodePort!;
+  const node = (await podOf('early-node', 'web')).status!.hostIP!;
+  const balancer = (await read('early-lb'))!.status!.loadBalancer!.ingress![0]!.ip!;
+  for (const line of ['web.early-ip', `${node}:${nodePort} internet`, `${balancer} internet`, 'early-route.example'])
+    expect(await request(line)).not.toContain('HTTP 200');
+  await lab.advance(60);
+  for (const namespace of Object.keys(ways)) await said(namespace).toMatch(PAST);
+  await said('early-ip').toContain('had no endpoints');
+  await said('early-route', 'ingress/web').toMatch(PAST);
+  for (const url of ['web.early-ip', `${node}:${nodePort}`, balancer]) expect(await check(`http://${url}`)).toBe(200);
+  for (const namespace of Object.keys(ways)) await said(namespace).toMatch(FORGOTTEN);
+}, 60_000);
+
+it('says nothing against a Service for the mistakes of its client', async () => {
+  await request('web.mistakes:81');
+  await request('db.mistakes:6379');
+  for (let turn = 0; turn < 3; turn++) expect(await request('web.mistakes/uploads/')).toContain('HTTP 403');
+  for (const target of ['service/web', 'deploy/web', 'service/db']) await said('mistakes', target).toMatch(FORGOTTEN);
+});
+
+it('colours nothing for the request of a check, except for what the app then fails to do', async () => {
+  expect(await check('http://web.only-check')).toBeUndefined();
+  await said('only-check').toMatch(FORGOTTEN);
+  expect(await check('http://web.check-needs-db/cgi-bin/orders')).toBe(503);
+  await said('check-needs-db', 'deploy/web').toMatch(/^(warning|bad): (?!.*latest request).*\bdb\b/);
+});
+
+it('is forgotten when the cluster goes back', async () => {
+  await lab.run('snapshot save before');
+  expect(await request('web.rewound/cgi-bin/orders')).toContain('HTTP 503');
+  await said('rewound').toMatch(/^warning: /);
+  await lab.run('back before');
+  await lab.advance(10);
+  await said('rewound').toMatch(FORGOTTEN);
+}, 60_000);
