@@ -7,6 +7,7 @@ import {
 } from '../../contracts/lab/reference.ts';
 import type { SitePage } from '../../contracts/lab/site.ts';
 import type { Course } from '../../course/index.ts';
+import { withoutLabOnly } from '../../course/loader/lab-only.ts';
 import { anchorOf } from '../../shared/book/anchors.ts';
 
 /** Entries that get a page of their own, named after their id. */
@@ -30,8 +31,13 @@ function linkTo({ id, title, section, chapter, passage }: ReferenceSummary): str
   return FEATURED.includes(id) ? `${id}.html` : `${topicFile(section)}#${anchorOf(id)}`;
 }
 
+const withoutWindow = (entry: ReferenceEntry): ReferenceEntry => ({
+  ...entry,
+  blocks: entry.blocks.map((block) => ('html' in block ? { ...block, html: withoutLabOnly(block.html) } : block)),
+});
+
 export function referencePages({ reference, glossary }: Course): ReferencePages {
-  const all = reference.contents().map(({ id }) => reference.entry(id)!);
+  const all = reference.contents().map(({ id }) => withoutWindow(reference.entry(id)!));
   const ordinary = all.filter(({ id }) => !FEATURED.includes(id));
   const topics = [...new Set(ordinary.map(({ section }) => section))].map((title) => ({
     title,

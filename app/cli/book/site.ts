@@ -10,7 +10,7 @@ import { minutesLeftIn, planOf } from '../../shared/goals/plan.ts';
 import { blankRecords } from '../labs-tool/blank-records.ts';
 import { referencePages } from './reference-pages.ts';
 import type { LinkedDocument, NamedPage } from './site-search.ts';
-import { whatIfPage } from './what-if-page.ts';
+import { situationDocuments, whatIfPage } from './what-if-page.ts';
 
 /** The index shows this chapter's first figure. */
 const SAMPLE_CHAPTER = 'switch-it-on';
@@ -48,7 +48,10 @@ export function siteOf(labs: string, homepage: string | undefined): Site {
   return {
     map: { chapters, homepage, featured: linksTo(featured), plans: linksTo(plans), reference: linksTo(others) },
     pages: pages.map((page) => withLinks(page, linkOf)),
-    documents: course.reference.searchable.map((one) => ({ ...one, link: linkOf(one.id) })),
+    documents: [
+      ...course.reference.searchable.map((one) => ({ ...one, link: linkOf(one.id) })),
+      ...featured.flatMap(situationDocuments),
+    ],
     namedPages: pages.flatMap(namedPage),
   };
 }
@@ -60,7 +63,7 @@ function namedPage({ link, title, description: excerpt, content }: SitePage): Na
   if (content.type === 'glossary' || content.type === 'topics') return [{ ...page, section: 'Reference' }];
   if (content.type !== 'plan') return [];
   const { exam } = GOALS[content.plan.id];
-  return [{ ...page, section: 'Plan', names: exam ? [exam] : [title, `${content.plan.id} plan`] }];
+  return [{ ...page, section: 'Plan', names: exam ? [exam, 'exam'] : [title, `${content.plan.id} plan`] }];
 }
 
 const linksTo = (pages: readonly PageLink[]): PageLink[] => pages.map(({ title, link }) => ({ title, link }));

@@ -1,5 +1,6 @@
 // What if as a page of the book, on the website and in the app's reader.
 import type { RecordedRound, RecordedSituation } from '../../contracts/practice/index.ts';
+import { withoutLabOnly } from '../../course/loader/lab-only.ts';
 import { PLANNED_ROUNDS } from '../../shared/goals/what-if-rounds.ts';
 import type { SituationLibrary } from './situation-library.ts';
 import { shownLineOf } from './situation-play.ts';
@@ -33,7 +34,8 @@ function recorded(id: string, library: SituationLibrary): RecordedSituation {
     cluster === 'kind'
       ? `Recorded on a real cluster (kind, Kubernetes ${kubernetes}), with the nodes named as above.`
       : `Recorded on Orrery's simulator. ${lesson.comparison}`;
-  return { ...situation.text, ...lesson, comparison, observed, lines };
+  const explanation = withoutLabOnly(lesson.explanation);
+  return { ...situation.text, ...lesson, explanation, comparison, observed, lines };
 }
 
 /** The plan's rounds, and then the twins, which would be given away if each followed its first. */

@@ -64,6 +64,13 @@
   button {
     flex: none;
   }
+  @media (pointer: coarse), (width < 480px) {
+    .bar :global(.ui-trigger) {
+      justify-content: center;
+      min-width: 44px;
+      min-height: 44px;
+    }
+  }
   nav {
     inset: 0 auto 0 0;
     width: min(300px, 85vw);

@@ -28,11 +28,12 @@
     };
   }
 
-  /** A number follows its row, which keeps columns straight. In running text it follows its mark. */
-  function hasInlineNumbers(pieces: readonly TextPiece[]): boolean {
+  /** In running text a number follows its mark. To keep columns straight, one follows its row, and several go below. */
+  function placeOfNumbers(pieces: readonly TextPiece[]): 'inline' | 'after' | 'below' {
     const row = pieces.map(({ text }) => text).join('');
-    const hasSeveral = pieces.filter(({ note }) => note !== undefined).length > 1;
-    return row.length > LONGEST_ROW || (hasSeveral && !/\S {2}/.test(row));
+    if (row.length > LONGEST_ROW) return 'inline';
+    if (pieces.filter(({ note }) => note !== undefined).length <= 1) return 'after';
+    return /\S {2}/.test(row) ? 'below' : 'inline';
   }
 </script>
 
@@ -57,11 +58,11 @@
     {#if pieces.length === 0}
       <div class="gap" role="img" aria-label="Lines left out"></div>
     {:else}
-      {const isInline = $derived(hasInlineNumbers(pieces))}
-      <div class={['row', { command: index === 0 && drawing.command }]}>
+      {const numbers = $derived(placeOfNumbers(pieces))}
+      <div class={['row', { command: index === 0 && drawing.command, below: numbers === 'below' }]}>
         <!-- prettier-ignore -->
-        <div class="line" style:--hang="calc({hang} * (1ch + var(--code-spacing)))">{#each pieces as one, place (place)}{@render piece(one, isInline)}{/each}</div>
-        {#each isInline ? [] : pieces as { note }, place (place)}
+        <div class="line" style:--hang="calc({hang} * (1ch + var(--code-spacing)))">{#each pieces as one, place (place)}{@render piece(one, numbers !== 'after')}{/each}</div>
+        {#each numbers === 'after' ? pieces : [] as { note }, place (place)}
           {#if note !== undefined}{@render number(note)}{/if}
         {/each}
       </div>
@@ -110,6 +111,14 @@
     margin: 0 2px;
     text-indent: 0;
     vertical-align: 1px;
+  }
+  .below .line {
+    padding-bottom: 20px;
+  }
+  /* It takes no room, and stands under the end of its mark. */
+  .below .line .number {
+    margin: 0 0 0 -18px;
+    translate: 0 20px;
   }
   .command {
     font-weight: 650;

@@ -86,6 +86,12 @@
     max-width: calc(100vw - 40px);
   }
   @media (width < 480px) {
+    .large :global(.head) {
+      z-index: 1;
+      top: 0;
+      background: var(--map-ground);
+      box-shadow: 0 -12px 0 20px var(--map-ground);
+    }
     .large :global(.flows button) {
       padding-inline: 3px;
     }
