@@ -14,11 +14,11 @@ jobs:
     timeout-minutes: 90
     steps:
       # The checkout is the merge commit, whose first parent is the target branch.
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 2
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: npm run labs -- mutate --changed HEAD^1

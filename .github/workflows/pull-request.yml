@@ -32,12 +32,12 @@ jobs:
     env:
       ORRERY_TEST_CACHE: .cache/passed-tests
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The proofs compare the content with the commit in .ci/every-route-passed.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - if: runner.os == 'Linux'
@@ -48,7 +48,7 @@ jobs:
           # Ubuntu 24.04 denies Chromium's sandbox its user namespace.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # Entries are named by their inputs, so any earlier state of the folder is safe to use.
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: .cache/passed-tests
           key: passed-${{ strategy.job-index }}-${{ github.run_id }}-${{ github.run_attempt }}
