@@ -16,6 +16,7 @@ import { root } from './paths.mjs';
 import { run } from './run.mjs';
 import { once } from './stamp.mjs';
 import { ensureSystemLibraries } from './setup/system.mjs';
+import { prepareWindowsSandbox } from './setup/windows-access.mjs';
 
 /** npm silently leaves this package out under a Node.js that is too old, or is built for another processor. */
 function nativeBundler() {
@@ -105,7 +106,9 @@ export async function ensureProcesses() {
 /** Electron and the system libraries that it needs; `display`: an X server too, where there is no display. */
 export async function ensureRuntime({ display }) {
   await ensureSystemLibraries({ display });
-  return ensureElectron();
+  const runtime = await ensureElectron();
+  await prepareWindowsSandbox(runtime.executable);
+  return runtime;
 }
 
 export async function bootstrap({ withTools }) {

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// npm run dist [-- --dir] [--target LIST] [--as VERSION] [--quick]
+// npm run dist [-- --dir] [--target LIST] [--as VERSION] [--quick] [--for-tests]
 //
 // Installers of this machine's system by electron-builder, into dist/. Where Electron's own download is blocked, the app is built
 // around the runtime for tests and is marked as not for distribution, in its name and inside.
@@ -8,6 +8,7 @@
 //   --target LIST    some installers only: deb,AppImage
 //   --as VERSION     another version than package.json's
 //   --quick          hardly compressed, for tests
+//   --for-tests      with the inspector on, so that tests can drive it, and marked as not for distribution
 import { createHash } from 'node:crypto';
 import {
   chmodSync,
@@ -50,7 +51,7 @@ async function stageTools(runtime) {
   });
 }
 
-async function stage(runtime) {
+async function stage(runtime, isForTests) {
   rmSync(staging, { recursive: true, force: true });
   mkdirSync(staging, { recursive: true });
   const staged = await stageTools(runtime);
@@ -62,10 +63,10 @@ async function stage(runtime) {
   const { name, version } = readJson('package.json');
   writeFileSync(path.join(staging, 'third-party-licences.txt'), licences(parts));
   writeFileSync(path.join(staging, 'sbom.cdx.json'), await billOfMaterials(parts, { name, version }));
-  if (runtime.fallback)
+  if (runtime.fallback || isForTests)
     writeFileSync(
       path.join(staging, 'NOT-FOR-DISTRIBUTION.txt'),
-      'This build of Orrery runs on a runtime for tests. It is unsigned and unfit for use by others: do not hand it on.\n',
+      'This build of Orrery is made for tests. It is unfit for use by others: do not hand it on.\n',
     );
 }
 
@@ -190,12 +191,13 @@ async function main() {
       target: { type: 'string' },
       quick: { type: 'boolean', default: false },
       as: { type: 'string' },
+      'for-tests': { type: 'boolean', default: false },
     },
   });
   await bootstrap({ withTools: true });
   await ensureApp();
   const runtime = await chooseRuntime();
-  await stage(runtime);
+  await stage(runtime, values['for-tests']);
   if (runtime.fallback) {
     const { path7za } = await import('7zip-bin');
     chmodSync(path7za, 0o755);

@@ -3,7 +3,7 @@
 //
 // Drives the real Electron app as a person would. Screenshots go to test-results/. ARGUMENTS are Playwright's: a part of a file's
 // name, -g "part of a test's name", --repeat-each 5.
-// With ORRERY_PACKAGED=dist/linux-unpacked/orrery it does the same to a packaged or installed app.
+// With ORRERY_PACKAGED=dist/linux-unpacked/orrery it does the same to an app that `npm run dist -- --for-tests` has packaged.
 import path from 'node:path';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';

@@ -38,7 +38,7 @@ async function makePackages(feed, targets, ...more) {
   const env = { ...process.env, ORRERY_UPDATES: feed };
   const { code, output } = await capture(
     process.execPath,
-    [path.join(root, 'build/scripts/dist.mjs'), '--target', targets, '--quick', ...more],
+    [path.join(root, 'build/scripts/dist.mjs'), '--target', targets, '--quick', '--for-tests', ...more],
     { env },
   );
   if (code !== 0) throw new Error(output);

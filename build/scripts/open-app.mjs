@@ -4,7 +4,7 @@ import { ensureElectron, FALLBACK_DESCRIPTION } from './setup/electron.mjs';
 import { root, tools } from './paths.mjs';
 import { sandboxProblem } from './setup/sandbox.mjs';
 import { ensureSystemLibraries } from './setup/system.mjs';
-import { allowSandboxToRead } from './setup/windows-access.mjs';
+import { prepareWindowsSandbox } from './setup/windows-access.mjs';
 
 /** Opens the built app, and exits when it does. @param {string[]} args */
 export async function openApp(args) {
@@ -33,8 +33,7 @@ export async function electronCommand(args, { retryOfficial = false } = {}) {
   if (isRoot) console.error('Running as root, where Chromium has no sandbox. Use an ordinary account if you can.');
   const problem = isRoot || args.includes('--no-sandbox') ? undefined : sandboxProblem(executable);
   if (problem) throw new Error(problem);
-  const warning = process.platform === 'win32' && (await allowSandboxToRead(executable));
-  if (warning) console.error(warning);
+  await prepareWindowsSandbox(executable);
   if (fallback && retryOfficial) console.error(`Until then, Orrery runs on ${FALLBACK_DESCRIPTION}.`);
   const env = {
     ...forElectron(process.env),

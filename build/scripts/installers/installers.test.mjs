@@ -53,6 +53,16 @@ it('copies each extra file once, and on macOS only into Resources', async () => 
     ]);
 });
 
+it.each([
+  [{}, false],
+  [{ 'for-tests': true }, true],
+])('on the official Electron with %o, the inspector and the mark of a test build are %s', async (flags, isOn) => {
+  const merged = await getConfig(root, null, builderOverrides({ version: '45.0.0', fallback: false }, flags, {}));
+  expect(merged.electronFuses.enableNodeCliInspectArguments).toBe(isOn);
+  expect(merged.artifactName.includes('not-for-distribution')).toBe(isOn);
+  expect(merged.electronDist).toBeUndefined();
+});
+
 it('lets macOS refuse a version on which Electron does not start', () => {
   expect(config.mac.minimumSystemVersion).toBe('13.0');
 });

@@ -22,3 +22,9 @@ export async function allowSandboxToRead(executable, runProgram = capture) {
   if (code === 0) return void writeFileSync(marker, '');
   return `The window's sandbox could not be allowed to read ${folder}: ${output.trim()}\nIf no window opens, see docs/troubleshooting.md.`;
 }
+
+/** Call it before Electron starts. On other systems it does nothing. @param {string} executable Electron */
+export async function prepareWindowsSandbox(executable, platform = process.platform, runProgram = capture) {
+  const warning = platform === 'win32' && (await allowSandboxToRead(executable, runProgram));
+  if (warning) console.error(warning);
+}
