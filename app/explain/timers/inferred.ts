@@ -1,5 +1,5 @@
 // A real cluster does not show its timers. These follow from its objects and from Kubernetes' default settings.
-import { Cron } from 'croner';
+import { cronTimes, CronSyntaxError, isTimeZone } from '../../base/cron/cron.ts';
 import { toleratesTaint } from '../../base/k8s/tolerations.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { Countdown, Heartbeat } from '../../contracts/explain/timers.ts';
@@ -104,14 +104,17 @@ function backOffSeconds({ state, restartCount }: ContainerStatus): number {
 
 function nextJob(cronJob: Stored<CronJob>, now: number): Countdown[] {
   const { spec, status, metadata } = cronJob;
-  if (!spec || spec.suspend) return [];
-  let next: Date | null;
-  try {
-    next = new Cron(spec.schedule, { timezone: spec.timeZone ?? 'UTC' }).nextRun(new Date(now));
-  } catch {
-    // Kubernetes accepts some schedules that croner does not, such as `@every 90s`.
-    return [];
-  }
+  // This computer may lack a time zone that the cluster has.
+  if (!spec || spec.suspend || !isTimeZone(spec.timeZone ?? 'UTC')) return [];
   const since = Date.parse(status?.lastScheduleTime ?? metadata.creationTimestamp);
-  return next ? [{ end: 'next-job', object: refTo('CronJob', cronJob), since, dueAt: next.getTime() }] : [];
+  try {
+    const times = cronTimes(spec.schedule, spec.timeZone);
+    // `@every 90s` counts from the last run, not from now.
+    const dueAt = [times.next(since), times.next(now)].find((time) => time !== undefined && time > now);
+    return dueAt ? [{ end: 'next-job', object: refTo('CronJob', cronJob), since, dueAt }] : [];
+  } catch (error) {
+    // A server of another make may have accepted what Kubernetes refuses.
+    if (error instanceof CronSyntaxError) return [];
+    throw error;
+  }
 }

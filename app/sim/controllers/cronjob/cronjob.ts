@@ -3,7 +3,7 @@ import type { CronJob, CronJobStatus, Job, Stored } from '../../../contracts/k8s
 import type { Cause } from '../../../contracts/trace/index.ts';
 import { CacheBehindError, ControlLoop, type Reconciled, type Reconciler } from '../../client/control-loop.ts';
 import { cronJobs, jobs } from '../../client/resource-types.ts';
-import { cronTimes, type CronTimes } from '../../machinery/cron/cron.ts';
+import { cronTimes, type CronTimes } from '../../../base/cron/cron.ts';
 import { zonedTime } from '../../machinery/cron/zoned-time.ts';
 import { clone, controllerOf, deepEqual, keyOf, splitKey } from '../../machinery/objects.ts';
 import { isAlreadyExists, isNotFound } from '../../machinery/status.ts';

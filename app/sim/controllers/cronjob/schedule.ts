@@ -1,6 +1,6 @@
 import { parseTime } from '../../../base/clock/index.ts';
 import type { CronJob, Stored } from '../../../contracts/k8s/index.ts';
-import type { CronTimes } from '../../machinery/cron/cron.ts';
+import type { CronTimes } from '../../../base/cron/cron.ts';
 
 const MANY = 100;
 /** A little after the minute, so that it is surely past. models nextScheduleDelta */

@@ -1,5 +1,5 @@
 import type { CronJob, CronJobSpec } from '../../../../contracts/k8s/index.ts';
-import { CronSyntaxError, isTimeZone, parseSchedule } from '../../../machinery/cron/cron.ts';
+import { CronSyntaxError, isTimeZone, parseSchedule } from '../../../../base/cron/cron.ts';
 import type { FieldError } from '../../../machinery/field-error.ts';
 import { formatLabelSelector } from '../../../machinery/labels.ts';
 import { deepEqual } from '../../../machinery/objects.ts';

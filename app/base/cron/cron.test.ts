@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rfc3339 } from '../../../base/clock/index.ts';
+import { rfc3339 } from '../clock/index.ts';
 import { cronTimes, isTimeZone, parseSchedule } from './cron.ts';
 
 const at = (text: string): number => Date.parse(text);

@@ -1,5 +1,5 @@
 import { Cron } from 'croner';
-import { rfc3339 } from '../../../base/clock/index.ts';
+import { rfc3339 } from '../clock/index.ts';
 import { parseSchedule, type Field } from './parse.ts';
 
 export { CronSyntaxError, parseSchedule } from './parse.ts';
