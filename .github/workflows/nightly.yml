@@ -27,7 +27,7 @@ jobs:
           node-version: 26
       - run: |
           sudo apt-get update
-          sudo apt-get install -y xvfb libgtk-3-0t64 libnss3 libasound2t64 libgbm1 zsh fish tmux screen python3-kubernetes
+          sudo apt-get install -y xvfb libgtk-3-0t64 libnss3 libasound2t64 libgbm1 zsh fish tmux screen vim direnv python3-kubernetes
           jq -r '.[]' e2e/fixtures/laptop-packages.json | xargs sudo apt-get install -y
           # Ubuntu 24.04 denies Chromium's sandbox its user namespace.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0

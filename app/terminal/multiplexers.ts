@@ -57,7 +57,7 @@ export function installedMultiplexers({ environment, platform }: ShellSearch): M
 /** The folder of one workspace's shells. It is not in the data folder, because a socket's path must be short. */
 export class MultiplexerFolder implements Disposable {
   readonly path = mkdtempSync(path.join(tmpdir(), 'orrery-mux-'));
-  /** Where the guarded shells report their prompts. */
+  /** Where the guarded shells report their prompts, and the wrappers their commands. */
   readonly reports = path.join(this.path, 'reports');
   readonly #search: ShellSearch;
 

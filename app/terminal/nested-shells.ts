@@ -29,14 +29,23 @@ const GUARDED_SHELLS = ['bash', 'zsh', 'fish', 'pwsh'] as const;
 /** A `case` pattern for the arguments that ask for nothing but a prompt. */
 const ONLY_A_PROMPT = `'' | -i | -l | -il | -li | --login | '-i -l' | '-l -i' | '--login -i'`;
 
-/** `orrery-shell FILE [ARGUMENT…]` runs a shell, with the guard if it is to show a prompt. */
+/** `orrery-shell FILE [ARGUMENT…]` runs a shell, with the guard if it is interactive. */
 function startShell(folders: TerminalFolders, platform: string): string {
   const launches = GUARDED_SHELLS.map(
     (name) => `  ${name}) set -- ${shellArguments(name, folders, platform).map(quote).join(' ')} ;;`,
   );
   return `file=$1
 shift
-case "$*" in ${ONLY_A_PROMPT}) ;; *) exec "$file" "$@" ;; esac
+case "$*" in ${ONLY_A_PROMPT}) ;; *)
+  # A command or a script keeps the kubeconfig that it is given.
+  [ -n "$ORRERY_STARTING" ] || export ORRERY_KEEP_KUBECONFIG="\${KUBECONFIG:-$ORRERY_KEEP_KUBECONFIG}"
+  case "\${file##*/} $1$2" in 'bash -ic'* | 'bash -ci'* | 'bash -lic'* | 'bash -ilc'* | 'bash -i-c')
+    [ "$1" != -i ] || shift
+    shift
+    set -- ${shellArguments('bash', folders, platform).map(quote).join(' ')} -c "$@"
+  esac
+  exec "$file" "$@"
+esac
 [ -t 0 ] && [ -n "$ORRERY_SHELL_FILES" ] || exec "$file" "$@"
 case \${file##*/} in
 ${launches.join('\n')}

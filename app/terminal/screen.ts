@@ -96,9 +96,11 @@ export class Screen {
 
   /** The lines of a private command, and of a private prompt, are not stored. A command never stops being private. */
   setPrivate(isPrivate: boolean): void {
-    const promptLine = this.#promptStart?.isDisposed === false ? this.#promptStart.line : undefined;
-    if (isPrivate) this.#storable.pause(promptLine);
-    else if (this.#status.phase === 'prompt' && promptLine !== undefined) this.#storable.resume(promptLine);
+    const lineOf = (marker?: IMarker): number | undefined => (marker?.isDisposed === false ? marker.line : undefined);
+    if (isPrivate) return this.#storable.pause(lineOf(this.#promptStart));
+    // A background job may have printed below the input, or above a prompt that was drawn again.
+    const inputLine = this.#status.phase === 'prompt' ? lineOf(this.#inputStart) : undefined;
+    if (inputLine !== undefined && !this.#typedText().includes('\n')) this.#storable.resume(inputLine);
   }
 
   write(data: string, onParsed: () => void): void {

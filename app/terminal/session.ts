@@ -35,6 +35,9 @@ export interface SessionOptions {
   readonly clock: Clock;
   /** Shown before the shell's own output. */
   readonly restored: string;
+  /** Before the screen reads more output. */
+  readonly onOutput: () => void;
+  readonly onEnter: () => void;
   readonly onData: (output: TerminalOutput) => void;
   readonly onExit: (exitCode: number) => void;
 }
@@ -98,7 +101,10 @@ export class TerminalSession implements Disposable {
   }
 
   write(data: string): void {
-    if (/[\r\n]/.test(data)) this.#enteredAt = this.#options.clock.now();
+    if (/[\r\n]/.test(data)) {
+      this.#enteredAt = this.#options.clock.now();
+      this.#options.onEnter();
+    }
     if (!this.#ended) this.#pty.write(data);
   }
 
@@ -147,6 +153,7 @@ export class TerminalSession implements Disposable {
     const data = this.#gathered;
     this.#gathered = '';
     this.#underWay += data.length;
+    this.#options.onOutput();
     this.screen.write(data, () => {
       if (this.#disposed) return;
       const at = this.#sent;

@@ -9,17 +9,20 @@ import type { FinishedCommand, ShellDialect } from '../contracts/explain/command
 import { shortenOutput } from '../shared/shorten-output.ts';
 import type { CommandMark, ShellStatus, TerminalRequest, TerminalView } from '../contracts/ipc/index.ts';
 import { terminalId } from '../shared/terminal-id.ts';
+import { takeReportedCommands } from './command-reports.ts';
 import { ContextWatch } from './context-watch.ts';
 import { onBundledConpty } from './conpty.ts';
 import { launchAt, launchShell, type Launch, type TerminalFolders } from './environment.ts';
 import { MultiplexerFolder } from './multiplexers.ts';
 import { installedNestingPrograms } from './nested-shells.ts';
-import { mayReachOwnCluster } from './own-cluster.ts';
+import { otherClusterOf, type Lab } from './other-cluster.ts';
+import { OtherClusterCommands } from './other-cluster-commands.ts';
 import { SavedScreens } from './saved-screens.ts';
 import { Screen, type ScreenListener } from './screen.ts';
 import { TerminalSession, type Spawn, type TerminalOutput } from './session.ts';
 import { shellFiles, writeShellFiles } from './shell-files.ts';
 import { findShell, installedShells, type Environment, type Shell } from './shell.ts';
+import { typedDestinations } from './typed-destinations.ts';
 import { PromptWatch } from './unguarded/prompt-watch.ts';
 import { isFolder, workspaceFolder } from './workspace-folder.ts';
 import { BASE_HOST } from '../contracts/practice/exam-conditions.ts';
@@ -47,6 +50,8 @@ interface OpenTerminal {
   readonly session: TerminalSession;
   /** Undefined on a node or in a container. */
   readonly prompts: PromptWatch | undefined;
+  readonly nonce: string;
+  readonly otherCommands: OtherClusterCommands;
   saveTimer?: Disposable;
   hangTimer?: Disposable;
 }
@@ -201,11 +206,16 @@ export class TerminalSessions implements Disposable {
     const prompts = isOwnShell
       ? new PromptWatch({ pid: pty.pid, screen, folder, platform, clock, onLooked })
       : undefined;
+    const otherCommands = new OtherClusterCommands();
     const session = new TerminalSession({
       pty,
       screen,
       clock,
       restored: restored ? restored + RESTORED_LINE + padding : '',
+      onOutput: () => this.#readCommandReports(),
+      onEnter: () => {
+        if (otherCommands.noteEnter(screen.status.phase)) this.#reportStatus();
+      },
       onData: (output) => {
         prompts?.noteOutput();
         onData(id, output);
@@ -215,7 +225,7 @@ export class TerminalSessions implements Disposable {
         onExit(id, exitCode);
       },
     });
-    const terminal = { request, shell: options.shell, session, prompts };
+    const terminal = { request, shell: options.shell, session, prompts, nonce: options.nonce, otherCommands };
     this.#terminals.set(id, terminal);
     return terminal;
   }
@@ -232,7 +242,11 @@ export class TerminalSessions implements Disposable {
       });
     };
     return {
-      onStatus: () => this.#reportStatus(),
+      onStatus: () => {
+        const terminal = this.#terminals.get(id);
+        if (terminal?.session.screen.status.phase === 'prompt') terminal.otherCommands.notePrompt();
+        this.#reportStatus();
+      },
       onCommandStart: (commandLine) => {
         // Enter was pressed before the command's first request; its mark may arrive after it.
         const startedAt = this.#terminals.get(id)?.session.enteredAt ?? clock.now();
@@ -264,22 +278,38 @@ export class TerminalSessions implements Disposable {
     };
   }
 
+  /** A wrapper reports before its command starts, so the screen turns private before it reads that command's output. */
+  #readCommandReports(): void {
+    const folder = this.#multiplexers?.folder.reports;
+    for (const { nonce, pid, tool, destination } of folder ? takeReportedCommands(folder) : []) {
+      for (const { request, session, otherCommands, nonce: own } of this.#terminals.values()) {
+        // Any busy terminal may be attached to a pane.
+        const mayShowIt = nonce === undefined ? session.screen.status.phase !== 'prompt' : nonce === own;
+        const target = mayShowIt && otherClusterOf(destination, this.#labOf(request));
+        if (!target) continue;
+        otherCommands.add(pid, { tool, target });
+        this.#reportStatus();
+      }
+    }
+  }
+
   /** Of every terminal: they share a kubeconfig, so a command in one can change the context of all. */
   #reportStatus(): void {
     for (const [id, terminal] of this.#terminals) {
-      const { request, session } = terminal;
       const status = this.#statusOf(terminal);
-      const setting = {
-        status,
-        commandLine: session.screen.runningCommand,
-        labKubeconfig: this.#kubeconfigOf(request),
-      };
-      session.screen.setPrivate(isOnContext(request) || mayReachOwnCluster(setting));
+      terminal.session.screen.setPrivate(this.#mayShowOwnCluster(terminal, status));
       this.#options.onStatus?.(id, status);
     }
   }
 
-  #statusOf({ request, session, shell, prompts }: OpenTerminal): ShellStatus {
+  #mayShowOwnCluster({ request, session }: OpenTerminal, status: ShellStatus): boolean {
+    if (isOnContext(request) || status.unguarded || status.otherContext || status.otherCommand) return true;
+    const chosen = { cwd: status.cwd ?? '', kubeconfig: status.kubeconfig ?? this.#kubeconfigOf(request) };
+    const typed = typedDestinations(session.screen.runningCommand ?? '', chosen, this.#options.platform);
+    return [...(status.kubeconfig ? [chosen] : []), ...typed].some((one) => otherClusterOf(one, this.#labOf(request)));
+  }
+
+  #statusOf({ request, session, shell, prompts, otherCommands }: OpenTerminal): ShellStatus {
     const { status } = session.screen;
     return {
       ...status,
@@ -287,7 +317,14 @@ export class TerminalSessions implements Disposable {
       ...(status.isConstrained && { unguarded: { program: shell.name } }),
       ...prompts?.status,
       otherContext: this.#contexts.check(this.#kubeconfigOf(request)),
+      otherCommand: otherCommands.latest,
     };
+  }
+
+  #labOf(request: TerminalRequest): Lab {
+    const kubeconfig = this.#kubeconfigOf(request);
+    const folder = request.folder ?? path.join(this.#options.workspaces, request.workspace);
+    return { kubeconfig, server: this.#contexts.labServer(kubeconfig), folder };
   }
 
   #kubeconfigOf({ cluster }: TerminalRequest): string {

@@ -9,19 +9,9 @@ import { POWERSHELL_CONSTRAINED_STARTUP } from './integration/powershell-constra
 import { POWERSHELL_STARTUP } from './integration/powershell.ts';
 import { ZSH_STARTUP } from './integration/zsh.ts';
 import { nestedShellFiles, type NestingPrograms } from './nested-shells.ts';
-import { quote, RESTORE_VARIABLES, script } from './sh-script.ts';
+import { quote, script } from './sh-script.ts';
 import type { Shell } from './shell.ts';
-
-/** The second line of defence, for shells without our hooks: scripts, a start-up file that ends in `exec`. */
-const WRAPPER_GUARD = `
-if [ -z "$KUBECONFIG$ORRERY_KEEP_KUBECONFIG" ]; then
-  echo "\${0##*/}: this shell has lost the variables of Orrery's terminal, so the cluster is unknown. Leave it with exit." >&2
-  exit 1
-fi
-if [ -n "$ORRERY_STARTING" ] || [ -z "$KUBECONFIG" ] ||
-  { [ -z "$ORRERY_TYPED" ] && [ "$KUBECONFIG" = "$ORRERY_STARTUP_KUBECONFIG" ] && [ "$KUBECONFIG" != "$ORRERY_KEEP_KUBECONFIG" ]; }; then
-  ${RESTORE_VARIABLES}
-fi`;
+import { toolWrapper } from './tool-wrapper.ts';
 
 /** Prepares a script for starting Orrery's runtime. It sets NODE_OPTIONS aside as `withNodeOptionsAside` does. */
 const AS_RUNTIME = 'export ELECTRON_RUN_AS_NODE=1 ORRERY_NODE_OPTIONS="${NODE_OPTIONS-}"; unset NODE_OPTIONS';
@@ -31,9 +21,6 @@ const BATCH_AS_RUNTIME = [
   '@set "ORRERY_NODE_OPTIONS=%NODE_OPTIONS%"',
   '@set NODE_OPTIONS=',
 ].join('\r\n');
-
-/** kubectl does not know LANGUAGE, so LC_ALL would choose its language. An editor that it starts keeps the locale. */
-const WITHOUT_LC_ALL = 'if [ -n "$LC_ALL" ]; then export LANG="$LC_ALL" LC_CTYPE="$LC_ALL"; unset LC_ALL; fi';
 
 const NODE_TESTS = { ssh: '__names-node', scp: '__scp-names-node' };
 type SshTool = keyof typeof NODE_TESTS;
@@ -88,13 +75,7 @@ export function shellFiles(
   others: Omit<NestingPrograms, 'shells'> = { multiplexers: [], bashFiles: [] },
 ): Record<string, string> {
   const program = (file: string): string => quote(platform === 'win32' ? file.replaceAll('\\', '/') : file);
-  const wrapper = (tool: 'kubectl' | 'helm'): string => {
-    const file = program(toolPath(folders, tool, platform));
-    return script(`${WRAPPER_GUARD}
-${WITHOUT_LC_ALL}
-[ -e ${file} ] || { echo ${quote(missingProgram(tool))} >&2; exit 1; }
-exec ${file} "$@"`);
-  };
+  const wrapper = (tool: 'kubectl' | 'helm'): string => toolWrapper(tool, program(toolPath(folders, tool, platform)));
   const files: Record<string, string> = {
     bashrc: bashStartup(platform),
     'nested.bash': nestedBashStartup(platform),

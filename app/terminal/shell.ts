@@ -37,7 +37,7 @@ export function findShell(search: ShellSearch, chosen?: ShellName): Shell {
   if (!shell) throw new Error('No shell was found. Install bash, zsh, fish or PowerShell.');
   if (shell.name === chosen) return shell;
   if (chosen) return { ...shell, remark: `${chosen} is not installed, so this is ${shell.name}.` };
-  const own = search.environment['SHELL'];
+  const own = ownShell(search.environment);
   if (search.platform === 'win32' || !own || own === shell.file) return shell;
   const reason = (search.isExecutable ?? canExecute)(own) ? 'is not supported' : 'could not be started';
   return { ...shell, remark: `Your shell ${own} ${reason}, so this is ${shell.name}.` };
@@ -49,8 +49,13 @@ export function unixFolders(environment: Environment): string[] {
   return [...onPath, ...UNIX_FOLDERS].filter((folder) => folder !== environment['ORRERY_BIN']);
 }
 
+/** In Orrery's terminal, SHELL may name a wrapper. */
+function ownShell({ SHELL = '', ORRERY_BIN, ORRERY_REPORTS }: Environment): string {
+  return [ORRERY_BIN, ORRERY_REPORTS].includes(path.posix.dirname(SHELL)) ? '' : SHELL;
+}
+
 function unixCandidates(environment: Environment): Shell[] {
-  const own = environment['SHELL'] ?? '';
+  const own = ownShell(environment);
   const ownName = UNIX_SHELLS.find((name) => name === path.posix.basename(own));
   const folders = unixFolders(environment);
   return [

@@ -42,10 +42,7 @@ export class TestShell {
       '.local/share/fish/generated_completions/none': '',
       ...homeFiles,
     };
-    for (const [name, text] of Object.entries(files)) {
-      mkdirSync(path.dirname(path.join(this.home, name)), { recursive: true });
-      writeFileSync(path.join(this.home, name), text, { mode: 0o700 });
-    }
+    for (const [name, text] of Object.entries(files)) this.writeFile(name, text);
     const tools = path.join(this.home, 'tools');
     this.environment = {
       PATH: process.env['PATH'],
@@ -71,6 +68,15 @@ export class TestShell {
     });
     // A query may be answered after its terminal was closed.
     this.#window.onData((reply) => this.#session?.write(reply));
+  }
+
+  get takesPaste(): boolean {
+    return this.#window.modes.bracketedPasteMode;
+  }
+
+  writeFile(name: string, text: string): void {
+    mkdirSync(path.dirname(path.join(this.home, name)), { recursive: true });
+    writeFileSync(path.join(this.home, name), text, { mode: 0o700 });
   }
 
   join(workspace = 'one', folder?: string): TerminalView {

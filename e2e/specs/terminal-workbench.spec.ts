@@ -10,11 +10,17 @@ test(
     await terminal.shows('configmap "here" deleted');
     expect(production).toEqual([]);
 
+    const notice = page.getByText('kubectl used “prod” instead of the lab cluster');
+    await terminal.type('kubectl config current-context --kubeconfig ~/prod');
+    await expect(notice).toBeVisible();
+    await terminal.shows(/\nprod\n.*\$$/);
+
     await terminal.type('export KUBECONFIG=~/prod; kubectl get --raw /who');
     await terminal.shows(/this is production\nkubeconfig:prod .*\$$/);
     await expect(page.getByRole('alert').filter({ hasText: 'may reach another cluster' })).toBeVisible();
     await page.getByRole('button', { name: 'Use the lab cluster' }).click();
     await terminal.shows(/\narchitecture \$$/);
+    await expect(notice).toBeHidden();
 
     await terminal.type('k config set-context other --cluster=other; k config use-context other');
     await expect(page.getByText('This terminal uses the context other')).toBeVisible();

@@ -53,6 +53,13 @@ export interface UnguardedPrompt {
   readonly within?: string | undefined;
 }
 
+/** A run of kubectl or helm that did not use the window's cluster. */
+export interface OtherClusterCommand {
+  readonly tool: string;
+  /** The server, context or kubeconfig that it used instead. */
+  readonly target: string;
+}
+
 /** What the shell integration reports. A shell without it stays in `starting`. */
 export interface ShellStatus {
   readonly phase: 'starting' | 'prompt' | 'running' | 'finished';
@@ -69,6 +76,8 @@ export interface ShellStatus {
   readonly kubeconfig?: string;
   /** Set while the lab's kubeconfig has been switched to a context on another server. */
   readonly otherContext?: { readonly current: string; readonly lab: string };
+  /** Set from that command's start until it has ended and the learner enters another line. */
+  readonly otherCommand?: OtherClusterCommand | undefined;
   readonly unguarded?: UnguardedPrompt;
   /** The terminal shows tmux or screen, and the guard has reported from a shell in there. */
   readonly hasGuardedPanes?: boolean;

@@ -20,18 +20,21 @@ __orrery_install() {
   # bash exports no array.
   unset PROMPT_COMMAND
   export PROMPT_COMMAND="$ours"
-  # Passing $_ last preserves it for the learner's command.
-  trap '__orrery_before_command "$_"' DEBUG
+  # With -T, functions and subshells run the traps too. Passing $_ last preserves it for the learner's command.
+  set -T
+  trap '[[ \${FUNCNAME-} && \${PATH-} == "$ORRERY_BIN":* ]] || __orrery_before_command "$_"' DEBUG
 }
 
 __orrery_before_command() {
+  __orrery_restore_path
   # Completion, key bindings, functions and sourced files trigger the trap too; none of them was typed.
   if [ -n "\${COMP_LINE-}\${READLINE_POINT-}" ] || [ "\${#FUNCNAME[@]}" -gt 1 ]; then return 0; fi
   __orrery_adopt
-  __orrery_restore
-  case $BASH_COMMAND in *__orrery_*) return 0 ;; esac
-  case $__orrery_first_hooks in *"$BASH_COMMAND"*) return 0 ;; esac
   __orrery_note_typed "$BASH_COMMAND"
+  case $BASH_COMMAND in *__orrery_*) __orrery_typed= ;; esac
+  case $__orrery_first_hooks in *"$BASH_COMMAND"*) __orrery_typed= ;; esac
+  __orrery_restore
+  [ -n "$__orrery_typed" ] || return 0
   # PS0 marks the start from bash 4.4 on.
   if [ -z "$__orrery_running" ] && (( BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404 )); then __orrery_mark C >/dev/tty; fi
   __orrery_running=1
@@ -41,12 +44,12 @@ __orrery_prompt() {
   local code=$?
   __orrery_mark "D;$code"
   __orrery_end_row
-  __orrery_running= __orrery_first_hooks=
+  __orrery_first_hooks=
+  __orrery_before_prompt_hooks
   HISTFILE=$ORRERY_HISTORY.bash
   builtin history -a
   __orrery_return "$code" && :
   eval "$__orrery_user_hooks"
-  __orrery_restore
   __orrery_report
   __orrery_find_plain_name
   local folder=\${__orrery_plain_name:-'\\W'}
@@ -117,7 +120,7 @@ bind -m emacs '"\\e[24~": kill-whole-line'
 bind -m vi-insert '"\\e[24~": kill-whole-line'
 bind -m vi-command '"\\e[24~": "S"'
 ${COMPLETION}
-trap __orrery_install RETURN
+trap '[[ \${FUNCNAME-} ]] || __orrery_install' RETURN
 __orrery_install`;
 
 /** Terminals on macOS and Git Bash start login shells, so users there keep their settings in a profile. */
@@ -137,7 +140,9 @@ ${AFTER_USER_FILES}
 
 /** For a bash that has read its start-up files by itself. {@link BASH_HOOK} reads this at its first prompt. */
 export function nestedBashStartup(platform: string): string {
-  return `\\builtin shopt -u expand_aliases
+  return `# A bash that is started as sh cannot read this file.
+\\builtin shopt -qo posix && return
+\\builtin shopt -u expand_aliases
 ${guardFunctions(platform)}
 ${AFTER_USER_FILES}
 shopt -s expand_aliases

@@ -12,15 +12,32 @@ import { FISH_PLAIN_NAME_FUNCTION } from './plain-name.ts';
 const variables = GUARDED_VARIABLES.join(' ');
 const commands = GUARDED_COMMANDS.join(' ');
 
-const RESTORE_VARIABLES = `  for name in ${variables}
+/** fish runs this as soon as one of the variables changes, so no command sees the change. */
+const UNDO_HANDLER = `function __orrery_undo ${['PATH', ...GUARDED_VARIABLES].map((name) => `-v ${name}`).join(' ')}`;
+
+const RESTORE_VARIABLES = String.raw`function __orrery_assigns -a name
+  string match -qr -- "\b$name=|\bset(\s+-\S+)*\s+$name\b" "$__orrery_typed"
+end
+
+function __orrery_restore_variables
+  set -q __orrery_is_restoring; and return
+  set -g __orrery_is_restoring
+  # A local variable is meant for one command. This function has copies of those, which hide the global ones.
+  set -el PATH ${variables}
+  for name in ${variables}
     set -l wanted ORRERY_KEEP_$name
-    if test -n "$$wanted"; or set -qU $name
+    if test "$$name" = "$$wanted"; or __orrery_assigns $name
+      continue
+    else if test -n "$$wanted"; or set -qU $name
+      test $name = KUBECONFIG -a -n "$KUBECONFIG" -a -n "$__orrery_typed"; and echo '${RESTORED_NOTICE}' >&2
       set -gx $name "$$wanted"
     else
       set -eg $name
     end
   end
-  test "$PATH[1]" = $ORRERY_BIN; or set -gx PATH $ORRERY_BIN (string match -v -- $ORRERY_BIN $PATH)`;
+  test "$PATH[1]" = $ORRERY_BIN; or set -gx PATH $ORRERY_BIN (string match -v -- $ORRERY_BIN $PATH)
+  set -eg __orrery_is_restoring
+end`;
 
 /** Runs after the user's config. Universal variables and abbreviations are shadowed: erasing them would be permanent. */
 export const FISH_STARTUP = String.raw`${SCRIPT_HEADER}
@@ -36,8 +53,10 @@ function __orrery_mark_text
   __orrery_mark "$argv[1]$text"
 end
 
-function __orrery_restore
 ${RESTORE_VARIABLES}
+
+function __orrery_restore
+  __orrery_restore_variables
   set -gx PROMPT_COMMAND '${BASH_HOOK}'
   test "$ZDOTDIR" = $ORRERY_ZDOTDIR; or set -gx ORRERY_USER_ZDOTDIR "$ZDOTDIR"
   set -gx ZDOTDIR $ORRERY_ZDOTDIR
@@ -48,6 +67,8 @@ ${RESTORE_VARIABLES}
   for name in ${commands}
     functions -q $name; and functions -e $name
     abbr -q $name; and abbr -a -g $name $name
+    # "PATH=… kubectl" sets a local variable. These do not stay, because fish runs no function in the background.
+    string match -q '*PATH=*' -- "$__orrery_typed"; and function $name -V name; $ORRERY_BIN/$name $argv; end
   end
   string join \n -- $__orrery_aliases | source
 end
@@ -56,32 +77,27 @@ function __orrery_write_report
   test -w "$ORRERY_REPORTS"; and printf '%s\n' $argv >$ORRERY_REPORTS/$fish_pid
 end
 
-function __orrery_assigns -a name line
-  string match -qr -- "\b$name=|\bset(\s+-\S+)*\s+$name\b" $line
-end
-
 function __orrery_after_command --on-event fish_postexec
   __orrery_mark "D;$status"
   for name in ${variables}
-    __orrery_assigns $name $argv[1]; and set -gx ORRERY_KEEP_$name "$$name"
+    __orrery_assigns $name; and set -gx ORRERY_KEEP_$name "$$name"
   end
   string match -q 'alias *' -- $argv[1]; and set -g __orrery_aliases (functions ${commands})
   test -n "$ORRERY_KEEP_KUBECONFIG"; or set -gx ORRERY_KEEP_KUBECONFIG $ORRERY_LAB_KUBECONFIG
-  contains -- "$KUBECONFIG" '' $ORRERY_KEEP_KUBECONFIG; or echo '${RESTORED_NOTICE}' >&2
-  set -eg ORRERY_TYPED
+  set -g __orrery_typed
 end
 
 # Handlers run in the order of their definition, so ours are defined again at each prompt.
 function __orrery_install --on-event fish_prompt
   function __orrery_before_command --on-event fish_preexec
+    set -g __orrery_typed $argv[1]
     __orrery_restore
-    __orrery_assigns KUBECONFIG $argv[1]; and set -gx ORRERY_TYPED 1
     string match -q '*exec *' -- $argv[1]; and __orrery_write_report
     __orrery_mark_text 'E;' $argv[1]
     __orrery_mark C
   end
-  function __orrery_after_cd --on-variable PWD
-    set -q ORRERY_TYPED; or __orrery_restore
+  ${UNDO_HANDLER}
+    __orrery_restore_variables
   end
 
   __orrery_restore
@@ -110,7 +126,6 @@ function __orrery_install --on-event fish_prompt
 end
 
 set -q ORRERY_START_FOLDER; and builtin cd $ORRERY_START_FOLDER
-test "$KUBECONFIG" = $ORRERY_KEEP_KUBECONFIG; or set -gx ORRERY_STARTUP_KUBECONFIG "$KUBECONFIG"
 test "$KUBE_EDITOR" = "$ORRERY_KEEP_KUBE_EDITOR"; or set -gx ORRERY_STARTUP_KUBE_EDITOR "$KUBE_EDITOR"
 set -gx ORRERY_STARTUP_EDITOR "$EDITOR"
 set -eg ORRERY_STARTING
@@ -137,7 +152,6 @@ complete -c lab -F -n '__fish_seen_subcommand_from edit export open'
 export const NESTED_FISH_STARTUP = `${SCRIPT_HEADER}
 set -q ORRERY_SHELL_FILES; or exit
 if status is-interactive
-  set -gx ORRERY_STARTING 1
   set -gx ORRERY_START_FOLDER $PWD
   function __orrery_load --on-event fish_prompt
     functions -e __orrery_load
@@ -145,17 +159,13 @@ if status is-interactive
     source $ORRERY_SHELL_FILES/config.fish
     __orrery_install
   end
-else
-  set -q ORRERY_TYPED; and set -gx ORRERY_KEEP_KUBECONFIG $KUBECONFIG
-  function __orrery_undo ${['PATH', ...GUARDED_VARIABLES].map((name) => `-v ${name}`).join(' ')}
-    set -q __orrery_is_undoing; and return
-    # fish sets this when the config has ended and the script begins.
-    set -qg argv; and return
-    set -g __orrery_is_undoing
-${RESTORE_VARIABLES}
-    set -eg __orrery_is_undoing
-  end
-  # The user's conf.d has been read already.
-  __orrery_undo
+  set -q ORRERY_STARTING; and exit
 end
+${RESTORE_VARIABLES}
+${UNDO_HANDLER}
+  # fish sets this when the config has ended and the script begins.
+  set -qg argv; or __orrery_restore_variables
+end
+# The user's conf.d has been read already.
+__orrery_restore_variables
 `;

@@ -122,6 +122,16 @@ for (const { name, choose, unset, reload } of SHELLS) {
       });
     }
 
+    if (name !== 'fish') {
+      test('keeps the exit statuses and the last argument, also when the guard has work to do', async () => {
+        const statuses = name === 'zsh' ? '$pipestatus' : '${PIPESTATUS[*]}';
+        const body = `PATH=/none:$PATH; true last; echo "[$_]"; false | true; echo "[${statuses}]"; false; echo "[$?]"`;
+        for (const line of [body, `f() { ${body}; }; f`, `(${body})`])
+          expect(await shell.run(line), line).toMatch(/\[last\]\s+\[1 0\]\s+\[1\]/);
+        expect(await shell.run('f() { PATH=/none:$PATH; return 3; }; f; echo "[$?]"')).toContain('[3]');
+      });
+    }
+
     test('takes a kubeconfig for one command', async () => {
       expect(await shell.run('KUBECONFIG="$HOME/prod" kubectl get')).toContain('target=[prod]');
       expect(await shell.run('kubectl get')).toContain(ON_LAB);

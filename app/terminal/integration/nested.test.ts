@@ -188,6 +188,16 @@ describe.skipIf(lacks('bash'))('a shell without the guard', () => {
     expect(shell.status.unguarded).toEqual({ program });
   });
 
+  test('is noticed where sh is bash, as on macOS, and starts without an error', async () => {
+    const shell = await opened('bash');
+    await shell.run(`ln -s ${fileOf('bash')} ~/own-bin/sh`);
+    shell.write('sh\r');
+    await shell.until(() => shell.status.unguarded !== undefined);
+    expect(shell.status.unguarded).toEqual({ program: 'sh' });
+    expect(await answerOf(shell, 'kubectl get')).toBe(ON_LAB);
+    expect(shell.output).not.toContain('not a valid identifier');
+  });
+
   test('is forgotten at the next guarded prompt', async () => {
     const shell = await opened('bash');
     shell.write('sh\r');

@@ -4,6 +4,7 @@ import {
   FISH_DATA_FOLDER,
   GUARDED_COMMANDS,
   GUARDED_VARIABLES,
+  RESET_NOTICE,
   RESTORED_NOTICE,
 } from './guarded.ts';
 
@@ -34,17 +35,32 @@ __orrery_mark_text() {
   __orrery_mark "$1\${text//[[:cntrl:]]/ }"
 }
 
+__orrery_restore_path() {
+  case \${PATH-} in "$ORRERY_BIN":*) ;; *) export PATH="$ORRERY_BIN:\${PATH//"$ORRERY_BIN:"/}" ;; esac
+}
+
 __orrery_restore() {
-  local name wanted
+  local name wanted found="\${KUBECONFIG:-$ORRERY_KEEP_KUBECONFIG}"
   for name in ${variables}; do
     eval "wanted=\\\${ORRERY_KEEP_$name-}"
     if [ -n "\${ZSH_VERSION-}" ]; then typeset -g +r "$name"; fi
     if [ -n "$wanted" ]; then export "$name=$wanted" || :; else unset "$name" || :; fi
   done 2>/dev/null
-  case $PATH in "$ORRERY_BIN":*) ;; *) export PATH="$ORRERY_BIN:\${PATH//"$ORRERY_BIN:"/}" ;; esac
+  if [ "\${KUBECONFIG-}" != "$ORRERY_KEEP_KUBECONFIG" ]; then
+    # It is read-only, so the wrapper has to restore it.
+    export ORRERY_STARTING=1
+  elif [ -n "$__orrery_running" ] && [ "$found" != "$KUBECONFIG" ]; then
+    if [ -d "\${ORRERY_REPORTS-}" ] && [ ! -s "$ORRERY_REPORTS/used-$ORRERY_NONCE" ]; then builtin echo '${RESTORED_NOTICE}'
+    else builtin echo '${RESET_NOTICE}'; fi >&2
+  fi
+  __orrery_restore_path
   ${RESTORE_HOOKS}
   if [ -n "\${ZSH_VERSION-}" ]; then export PROMPT_COMMAND='${BASH_HOOK}'; fi
   { unalias ${commands} || :; unset -f ${commands} || :; } 2>/dev/null
+  # No hook runs between "PATH=…" and its command. These do not stay, because "kill $!" would not reach a function's program.
+  case $__orrery_typed in *PATH=* | *path=*)
+    for name in ${commands}; do eval "function $name { \\"\\$ORRERY_BIN/$name\\" \\"\\$@\\"; }"; done
+  esac
   eval "$__orrery_aliases"
 }
 
@@ -55,7 +71,6 @@ __orrery_write_report() {
 __orrery_note_typed() {
   case $1 in *'exec '*) __orrery_write_report ;; esac
   __orrery_typed=$1
-  case $1 in *KUBECONFIG=*) export ORRERY_TYPED=1 ;; *) unset ORRERY_TYPED ;; esac
 }
 
 # Keeps what the last typed command set on purpose.
@@ -66,14 +81,18 @@ __orrery_adopt() {
   done
   case $__orrery_typed in alias\\ * | unalias\\ *) __orrery_aliases=$(alias \${ZSH_VERSION:+-L} ${commands} 2>/dev/null || :) ;; esac
   export ORRERY_KEEP_KUBECONFIG="\${ORRERY_KEEP_KUBECONFIG:-$ORRERY_LAB_KUBECONFIG}"
-  if [ -n "$__orrery_typed" ] && [ "\${KUBECONFIG:-$ORRERY_KEEP_KUBECONFIG}" != "$ORRERY_KEEP_KUBECONFIG" ]; then
-    export KUBECONFIG="$ORRERY_KEEP_KUBECONFIG" 2>/dev/null && builtin echo '${RESTORED_NOTICE}' >&2
-  fi
-  __orrery_note_typed ''
+}
+
+__orrery_before_prompt_hooks() {
+  __orrery_typed= __orrery_running=
+  export ORRERY_STARTING=1
+  [ ! -s "\${ORRERY_REPORTS-}/used-$ORRERY_NONCE" ] || : >|"$ORRERY_REPORTS/used-$ORRERY_NONCE"
 }
 
 __orrery_report() {
   local folder="$PWD" chosen=
+  unset ORRERY_STARTING
+  __orrery_restore
   case $OSTYPE in msys* | cygwin*) folder=$(cygpath -w "$PWD") ;; esac
   __orrery_mark_text 'P;Cwd=' "$folder"
   if [ "$ORRERY_KEEP_KUBECONFIG" = "$ORRERY_LAB_KUBECONFIG" ]; then
@@ -95,14 +114,20 @@ __orrery_color_diffs() {
   fi
 }
 
+# vim and "exec $SHELL" start bash by this path, which is seldom quoted.
+__orrery_wrap_shell() {
+  case \${ORRERY_REPORTS:+\${SHELL-}} in */bash) SHELL=$ORRERY_BIN/bash ;; *) return 0 ;; esac
+  case $SHELL in *' '*) command ln -s "$SHELL" "$ORRERY_REPORTS/bash" 2>/dev/null || :; SHELL=$ORRERY_REPORTS/bash ;; esac
+}
+
 __orrery_finish_startup() {
   [ "$PWD" = "$__orrery_folder" ] || builtin cd "$__orrery_folder"
-  [ "\${KUBECONFIG-}" = "$ORRERY_KEEP_KUBECONFIG" ] || export ORRERY_STARTUP_KUBECONFIG="\${KUBECONFIG-}"
   [ "\${KUBE_EDITOR-}" = "\${ORRERY_KEEP_KUBE_EDITOR-}" ] || export ORRERY_STARTUP_KUBE_EDITOR="\${KUBE_EDITOR-}"
   export ORRERY_STARTUP_EDITOR="\${EDITOR-}"
   unset ORRERY_STARTING
   __orrery_restore
   __orrery_color_diffs
+  __orrery_wrap_shell
   [ ! -f "$ORRERY_SHELL_FILES/bash-paths" ] || . "$ORRERY_SHELL_FILES/bash-paths"
   hash -r
 }

@@ -1,4 +1,4 @@
-import { GUARDED_COMMANDS, GUARDED_VARIABLES, RESTORED_NOTICE, SCRIPT_HEADER } from './guarded.ts';
+import { GUARDED_COMMANDS, GUARDED_VARIABLES, RESET_NOTICE, SCRIPT_HEADER } from './guarded.ts';
 import { POWERSHELL_PLAIN_NAME_FUNCTION } from './plain-name.ts';
 import { POWERSHELL_QUOTES } from './powershell-quotes.ts';
 
@@ -45,9 +45,8 @@ function global:Complete-OrreryCommand([bool]$Succeeded) {
     if (Test-OrreryAssignment $name) { Copy-OrreryVariable $name "ORRERY_KEEP_$name" }
   }
   if (-not $env:ORRERY_KEEP_KUBECONFIG) { $env:ORRERY_KEEP_KUBECONFIG = $env:ORRERY_LAB_KUBECONFIG }
-  if ($env:KUBECONFIG -and $env:KUBECONFIG -ne $env:ORRERY_KEEP_KUBECONFIG) { Write-Host '${RESTORED_NOTICE}' }
+  if ($env:KUBECONFIG -and $env:KUBECONFIG -ne $env:ORRERY_KEEP_KUBECONFIG) { Write-Host '${RESET_NOTICE}' }
   $OrreryState.Typed = ''
-  $env:ORRERY_TYPED = $null
 }
 
 function global:Install-OrreryPrompt {
@@ -87,7 +86,6 @@ function global:PSConsoleHostReadLine {
   $line = & $OrreryState.ReadLine
   Restore-OrreryCluster
   $OrreryState.Typed = "$line".Trim()
-  if (Test-OrreryAssignment 'KUBECONFIG') { $env:ORRERY_TYPED = '1' }
   if ($OrreryState.Typed) { [Console]::Write((Format-OrreryMark 'E;' $line) + (Format-OrreryMark 'C')) }
   if ($OrreryState.Typed) { Protect-OrreryQuotes $line } else { $line }
 }
@@ -98,7 +96,6 @@ Register-ArgumentCompleter -Native -CommandName lab -ScriptBlock {
 }
 
 Set-Location -LiteralPath $env:ORRERY_START_FOLDER
-if ($env:KUBECONFIG -ne $env:ORRERY_KEEP_KUBECONFIG) { $env:ORRERY_STARTUP_KUBECONFIG = $env:KUBECONFIG }
 if ($env:KUBE_EDITOR -ne $env:ORRERY_KEEP_KUBE_EDITOR) { $env:ORRERY_STARTUP_KUBE_EDITOR = $env:KUBE_EDITOR }
 $env:ORRERY_STARTUP_EDITOR = $env:EDITOR
 $env:ORRERY_STARTING = $null

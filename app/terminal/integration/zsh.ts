@@ -1,4 +1,4 @@
-import { GUARDED_VARIABLES, SCRIPT_HEADER } from './guarded.ts';
+import { GUARDED_COMMANDS, GUARDED_VARIABLES, SCRIPT_HEADER } from './guarded.ts';
 import { PLAIN_NAME_FUNCTION } from './plain-name.ts';
 import { POSIX_FUNCTIONS } from './posix.ts';
 
@@ -10,8 +10,13 @@ ORRERY_USER_ZDOTDIR=\${ZDOTDIR-}
 export ZDOTDIR=$ORRERY_ZDOTDIR
 `;
 
+/** Expands to all that the guard restores. Comparing it is much faster than restoring. */
+const GUARDED_STATE = ['PATH', ...GUARDED_VARIABLES, ...GUARDED_COMMANDS.map((name) => `functions[${name}]`)]
+  .map((name) => `\${${name}-}`)
+  .join(':');
+
 const HOOKS = `${PLAIN_NAME_FUNCTION}
-__orrery_shell=zsh __orrery_prefix=
+__orrery_shell=zsh __orrery_prefix= __orrery_state=
 
 # Puts our hooks around the user's, again and again: plug-ins add theirs late.
 __orrery_install() {
@@ -26,24 +31,50 @@ __orrery_install() {
   chpwd_functions=(\${chpwd_functions:#__orrery_*} __orrery_after_cd)
 }
 
-__orrery_after_cd() { [[ -n \${ORRERY_TYPED-} ]] || __orrery_restore; }
+__orrery_after_cd() {
+  __orrery_adopt
+  __orrery_restore
+}
+
+# The trap runs after each statement, because zsh runs none between "source FILE" and "&& kubectl". Only a trap that is
+# a function keeps $pipestatus.
+__orrery_watch_statements() {
+  unsetopt debug_before_cmd
+  TRAPDEBUG() { [[ "${GUARDED_STATE}" == "$__orrery_state" ]] || __orrery_after_statement || :; }
+}
+
+__orrery_after_statement() {
+  emulate -L zsh
+  case $ZSH_EVAL_CONTEXT in
+    *:file:*) [[ $__orrery_typed != *'export KUBECONFIG='* ]] || { __orrery_restore_path; return } ;;
+    # Two of these functions are the trap's. The other may have been called as "KUBECONFIG=… name".
+    *:shfunc*:shfunc*:shfunc) __orrery_restore_path; return ;;
+    *) __orrery_adopt ;;
+  esac
+  __orrery_restore
+  __orrery_state="${GUARDED_STATE}"
+}
 
 __orrery_before_command() {
   __orrery_install
-  __orrery_restore
   __orrery_note_typed "$3"
+  __orrery_restore
   __orrery_mark_text 'E;' "$1"
   __orrery_mark C
+  __orrery_running=1 __orrery_state="${GUARDED_STATE}"
+  __orrery_watch_statements
 }
 
 __orrery_after_command() {
   __orrery_mark "D;$?"
+  trap - DEBUG
   __orrery_adopt
+  __orrery_restore
+  __orrery_before_prompt_hooks
 }
 
 __orrery_prompt() {
   __orrery_install
-  __orrery_restore
   __orrery_report
   local end=$'%{\\e]633;B;'$ORRERY_NONCE$'\\a%}'
   PS1=\${\${PS1#"$__orrery_prefix"}%"$end"}
@@ -92,6 +123,7 @@ compdef _orrery_kubectl kubectl k
 compdef _orrery_helm helm
 compdef _orrery_lab lab
 __orrery_install
+[[ -z \${ZSH_EXECUTION_STRING-} ]] || __orrery_watch_statements
 `;
 
 /** The files of our ZDOTDIR, by name. */

@@ -34,6 +34,8 @@ test.each([
   ['git over ssh', '11 10 11 S+ git push\n12 11 11 S+ ssh host git-receive-pack', []],
   ['a tunnel', '11 10 11 S+ ssh -NL 80:web:80 bastion', []],
   ['a slow start-up file', '11 10 11 S+ fish\n12 11 11 S+ sleep 5', []],
+  ['the worker of the Pure prompt', '11 10 11 SNs+ zsh -l -i\n12 10 12 S+ sleep 3', []],
+  ['a shell below script', '11 10 11 S+ script\n12 11 12 Ss+ sh -i', ['sh']],
   ['a guarded shell inside another', '11 10 11 S sh\n99 11 99 S+ bash', []],
 ])('%s', (_, rows, expected) => {
   expect(suspectsAmong(rows)).toEqual(expected);

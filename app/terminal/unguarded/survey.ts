@@ -58,6 +58,8 @@ function isSuspect(process: Process, { name, kind }: PromptProgram, input: Surve
     const hasOwnServer = servers.some((server) => server.name === name) && !namesSocket(name, process.words);
     return hasKeyboard(process) && !hasOwnServer;
   }
+  // A prompt's background worker, such as zsh-async's, is a copy of a guarded shell on a terminal of its own.
+  if (process.state.includes('s') && processes.some((one) => one.pid === process.parent && reportOf(one))) return false;
   // A guarded shell that was started from this one has the prompt now.
   return !withDescendants([process.pid], processes).some(reportOf);
 }

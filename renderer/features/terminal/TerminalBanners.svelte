@@ -7,6 +7,7 @@
   import InlineBanner from '../../ui/InlineBanner.svelte';
   import type { TerminalConnection } from './connection.svelte.ts';
   import { machineName } from './machine-name.ts';
+  import { otherClusterWarning } from './other-cluster-warning.ts';
   import { quote } from './quote.ts';
   import { useTerminals, type TerminalModel } from './terminals.svelte.ts';
   import { unguardedWarning } from './unguarded-warning.ts';
@@ -51,6 +52,7 @@
     return () => clearTimeout(timer);
   });
 
+  const otherCluster = $derived(otherClusterWarning(model.status));
   const unguarded = $derived(model.status.unguarded && unguardedWarning(model.status.unguarded));
   /** The title bar goes on warning. */
   let dismissed = $state<string>();
@@ -159,6 +161,9 @@
         Use the lab cluster
       </Button>{/snippet}
   </InlineBanner>
+{/if}
+{#if otherCluster}
+  <InlineBanner warning>{@render whose()} {otherCluster}</InlineBanner>
 {/if}
 {#if connection.copyRequest !== undefined}
   {const text = $derived(connection.copyRequest)}

@@ -8,6 +8,7 @@ import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
 import { confirmEnding } from './confirm-ending.ts';
+import { otherClusterWarning } from './other-cluster-warning.ts';
 import type { PendingInput } from './typing.ts';
 import { unguardedWarning } from './unguarded-warning.ts';
 
@@ -90,7 +91,8 @@ export class TerminalsState {
   /** Why kubectl in a terminal that is shown may not reach the window's cluster. */
   readonly clusterDoubt = $derived.by(() => {
     const unguarded = this.activeTab?.find(({ status }) => status.unguarded)?.status.unguarded;
-    return unguarded && unguardedWarning(unguarded);
+    if (unguarded) return unguardedWarning(unguarded);
+    return this.activeTab?.map(({ status }) => otherClusterWarning(status)).find(Boolean);
   });
   readonly canSplit = $derived((this.activeTab?.length ?? MAX_SPLITS) < MAX_SPLITS);
   #setUp = $state.raw<Promise<void>>();

@@ -1,0 +1,22 @@
+import type { Destination } from './other-cluster.ts';
+
+const WRAPPED_TOOL = /(?:^|[\s;&|(])(?:kubectl|k|helm)\s/;
+const KUBECONFIG = /(?:KUBECONFIG\s*\+?=\s*|--kubeconfig[= ]+|\bset(?: +-\S+)* +KUBECONFIG +)["']?([^\s;"']*)/gi;
+const CONTEXT = /(?:(?:--|--kube-|use-)context[= ]+|HELM_KUBECONTEXT\s*=\s*)["']?([^\s;"']*)/g;
+const SERVER =
+  /(?:(?:kubectl|\bk|helm)\b.*\s--(?:server|kube-apiserver)[= ]+|HELM_KUBEAPISERVER\s*=\s*)["']?([^\s;"']*)/g;
+
+/**
+ * Where a line may lead if no wrapper reports it: on Windows, and with other programs, as in `KUBECONFIG=work stern`.
+ * This is a guess, so it only keeps output from being saved.
+ */
+export function typedDestinations(line: string, chosen: Destination, platform: string): Destination[] {
+  if (platform !== 'win32' && WRAPPED_TOOL.test(line)) return [];
+  const named = (pattern: RegExp): string[] => [...line.matchAll(pattern)].flatMap(([, value]) => value || []);
+  const kubeconfigs = named(KUBECONFIG);
+  return [
+    ...kubeconfigs.map((kubeconfig) => ({ ...chosen, kubeconfig })),
+    ...named(CONTEXT).map((context) => ({ ...chosen, kubeconfig: kubeconfigs[0] ?? chosen.kubeconfig, context })),
+    ...named(SERVER).map((server) => ({ ...chosen, server })),
+  ];
+}
