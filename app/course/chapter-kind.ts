@@ -3,7 +3,7 @@ import { SeededRandom, type Clock } from '../base/clock/index.ts';
 import { accessTo } from '../cluster/access.ts';
 import type { Push } from '../contracts/ipc/host.ts';
 import { PLAIN_NAMES } from '../contracts/lab/plain-names.ts';
-import { draftsIn } from '../workspaces/editor-session.ts';
+import { draftReader } from '../workspaces/editor-session.ts';
 import type { WorkspaceStore } from '../workspaces/store.ts';
 import type {
   ListedWorkspace,
@@ -98,7 +98,7 @@ export class ChapterKind implements WorkspaceKind {
       autoCheck: !hasPacedChecks(cluster),
       tools: shellTools.tools,
       files: store.folders(id).files,
-      drafts: () => draftsIn(store.folders(id).root),
+      drafts: draftReader(store.folders(id).root),
       progress: progress.slot(progressKey(id, cluster.provider)),
       random: new SeededRandom(clock.now() % 2 ** 31),
       notify: (notice) => push('notice', notice),

@@ -33,6 +33,12 @@ const MOST_ROUNDS = 3;
 
 type Graded = readonly [Check, Grade];
 
+const canBeAdvised = ([, { passed, isUnreachable, needsReset }]: Graded): boolean =>
+  !passed && !isUnreachable && !needsReset;
+
+/** Nothing in the cluster helps with a rehearsal that the learner has yet to run. */
+const isAboutCluster = ([check]: Graded): boolean => !check.rehearsal?.byLearner;
+
 /** By check id. */
 export type Results = ReadonlyMap<string, Grade>;
 
@@ -118,7 +124,7 @@ export class Grader {
   ): Promise<boolean> {
     await this.#scene.capture(step);
     const captured = this.#scene.note.captured[step.id];
-    const gradeAll = async (checks: readonly Check[], withAdvice: boolean): Promise<boolean> => {
+    const gradeAll = async (checks: readonly Check[], advice?: 'all' | 'files'): Promise<boolean> => {
       const early = [...this.#forgottenRequests, ...(this.#earlyRequests.get(step.id) ?? [])];
       const requests = context.requests?.filter((request) => !early.includes(request));
       const round = { ...context, captured, requests, lists: new Map() };
@@ -130,24 +136,25 @@ export class Grader {
           return [check, grade] as const;
         }),
       );
-      const grades = withAdvice ? await this.#advised(step, graded, round) : graded;
+      const advised = advice === 'all' ? await this.#advised(step, graded, round) : graded;
+      const grades = advice ? await this.#withFileAdvice(step, advised, round) : advised;
       for (const [check, grade] of grades) this.#keep(check, grade, context);
       return grades.every(([, { passed }]) => passed);
     };
     const work = step.checks.filter((check) => !check.answer && !check.requested);
     const kept = work.filter((check) => check.keeps);
     const own = work.filter((check) => !check.keeps);
-    const isOwnWorkDone = await gradeAll(own, true);
+    const isOwnWorkDone = await gradeAll(own, 'all');
     // While the learner takes things apart, nothing is lost yet. Repeated checks may also take seconds.
     const isKeptDue = own.every((check) => check.manifests ?? this.#grades.get(check)?.passed);
     if (!isKeptDue) for (const check of kept) this.#forget(check);
-    const isWorkDone = isKeptDue && (await gradeAll(kept, false)) && isOwnWorkDone;
+    const isWorkDone = isKeptDue && (await gradeAll(kept)) && isOwnWorkDone;
     if (!isWorkDone) this.#earlyRequests.set(step.id, context.requests);
     const experiments = step.checks.filter((check) => check.requested);
-    const isReached = (await gradeAll(experiments, false)) && isWorkDone;
+    const isReached = (await gradeAll(experiments)) && isWorkDone;
     // Constraints come last, on fresh lists: the change that reached the goal may be the one that broke them.
     if (isReached && step.constraints.length > 0) context.keptLists?.forget();
-    return (await gradeAll(step.constraints, false)) && isReached;
+    return (await gradeAll(step.constraints, isOwnWorkDone ? 'files' : undefined)) && isReached;
   }
 
   async grade(step: Goal, check: Check, context: CheckContext): Promise<Grade> {
@@ -175,7 +182,7 @@ export class Grader {
 
   async #advised(step: Goal, graded: readonly Graded[], context: CheckContext): Promise<readonly Graded[]> {
     const failing = graded
-      .filter(([, { passed, isUnreachable, needsReset }]) => !passed && !isUnreachable && !needsReset)
+      .filter(canBeAdvised)
       .map(([check, { hint, isHintNew = false }]) => ({ check, hasHint: hint !== undefined, hasNewHint: isHintNew }));
     // Advice is an extra: a kind that cannot be listed leaves the author's messages.
     const advice = await adviseOn(
@@ -183,21 +190,24 @@ export class Grader {
       (kind) => listObjects({ kind }, context),
       (check, current) => (context.signal.aborted ? current : this.#firstHint(`${step.id}/${check.id}/near`, current)),
     ).catch(() => undefined);
-    // Applying a file does not help with a rehearsal that the learner has yet to run.
-    const aboutCluster = failing.map(({ check }) => check).filter((check) => !check.rehearsal?.byLearner);
-    const open = graded.filter(([check]) => aboutCluster.includes(check));
-    const withMemory = { ...context, memory: this.#memoryOf('files') };
-    const onFiles = await adviseOnFiles(step, this.#scene.filesOf(step), open, withMemory).catch(() => undefined);
+    const open = graded.filter(canBeAdvised).filter(isAboutCluster);
     const off = await leftOff(open, context).catch(() => undefined);
     return graded.map(([check, grade]) => [
       check,
       {
         ...grade,
         ...advice?.get(check),
-        ...onFiles?.get(check),
         ...(check === off?.check && { leftOff: off.sentence }),
       },
     ]);
+  }
+
+  async #withFileAdvice(step: Goal, graded: readonly Graded[], context: CheckContext): Promise<readonly Graded[]> {
+    const open = graded.filter(canBeAdvised).filter(isAboutCluster);
+    const withMemory = { ...context, memory: this.#memoryOf('files') };
+    const told = await adviseOnFiles(step, this.#scene.filesOf(step), open, withMemory).catch(() => undefined);
+    const { check: beside, ...advice } = told ?? {};
+    return graded.map(([check, grade]) => [check, check === beside ? { ...grade, ...advice } : grade]);
   }
 
   async #judge(step: Goal, check: Check, context: CheckContext): Promise<Grade> {

@@ -13,7 +13,7 @@ import type { Work } from './unapplied/file-uses.ts';
 import { digestsOfFiles } from './unapplied/written-files.ts';
 
 /** What is graded together: a step of a chapter, or a whole task. */
-export type Goal = Pick<Step, 'id' | 'checks' | 'constraints' | 'capture' | 'applies'> & Work;
+export type Goal = Pick<Step, 'id' | 'checks' | 'constraints' | 'capture'> & Work;
 
 /** What decides whether one of the learner's files may be named in a step. */
 export interface StepFiles {

@@ -6,7 +6,8 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
 import * as reader from '../base/yaml/read-manifest-file.ts';
-import { unappliedInSource } from '../grading/unapplied/declared-source.ts';
+import { check } from '../contracts/lab/chapter.ts';
+import { adviseOnFiles } from '../grading/advice/unapplied-file.ts';
 import { TestLab } from './testing.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -31,7 +32,19 @@ const save = (name: string, text: string): void => writeFileSync(path.join(lab.f
 
 async function advice(): Promise<string | undefined> {
   const context = { cluster: lab.cluster, files: lab.folder, memory, now: 0, signal: new AbortController().signal };
-  return (await unappliedInSource({ path: 'deploy', namespace }, { ...context, traceFrom: 0, given: undefined }))?.text;
+  const request = check.parse({ id: 'orders', http: { url: `http://shop.${namespace}` } });
+  const seen = { objects: [{ kind: 'Deployment', namespace, name: 'shop' }] };
+  const step = { id: 'do', checks: [request], constraints: [], capture: {}, applies: { path: 'deploy', namespace } };
+  const files = {
+    digestsAtStart: [],
+    otherSteps: [],
+    faulted: [],
+    hasFault: false,
+    hidesFault: false,
+    hidesDetails: false,
+  };
+  const failed = [request, { passed: false, expected: '', observed: '', seen }] as const;
+  return (await adviseOnFiles(step, files, [failed], { ...context, traceFrom: 0, given: undefined }))?.unapplied;
 }
 
 beforeAll(async () => {
@@ -88,20 +101,25 @@ test('a field that an apply would keep is removed with an editor, which leaves a
   await kubectl('create -f deploy');
   await kubectl(OUTAGE);
   rmSync(path.join(lab.folder, 'deploy/db-service.yaml'));
+  expect(await advice()).toBeUndefined();
   save('shop.yaml', `${SERVICE}---\n${SHOP.replace(/ +lifecycle:[^]*seconds: 5\n/, '')}`);
   expect(await advice()).toMatch(/lifecycle.*remove it with `kubectl edit deployment shop/);
 });
 
 test('a new object is named, and so is the line that kubectl would refuse', async () => {
-  expect(await advice()).toMatch(/db-service\.yaml` differs.*the cluster does not have it/);
+  await kubectl('apply -f deploy/shop.yaml');
+  save('db-service.yaml', `${SERVICE}  sessionAffinity: ClientIP\n`);
+  expect(await advice()).toMatch(/db-service\.yaml` defines Service `db`, and is not applied/);
   save('db-service.yaml', SERVICE.replace('selector', 'selectr'));
   expect(await advice()).toMatch(/db-service\.yaml`, line \d+: Unknown field "selectr"/);
+  save('shop.yaml', SHOP.replace('replicas:', 'minReadySecond: 5\n  replicas:'));
+  expect(await advice()).toMatch(/shop\.yaml`, line \d+: Unknown field "minReadySecond".*minReadySeconds/);
 });
 
 test('a copy that another one overwrites is not called unapplied', async () => {
   save('shop-old.yaml', SHOP.replace('shop:v1', 'shop:v0'));
   await kubectl('apply -f deploy');
-  expect(await advice()).toMatch(/^`deploy\/shop-old.yaml` and `deploy\/shop.yaml` define Deployment `shop` diff/);
+  expect(await advice()).toBeUndefined();
 });
 
 test('only a file that has changed is parsed again', async () => {

@@ -11,7 +11,7 @@ function adviceIn(step: Step, bench: Bench): { file: string; unapplied: string }
 /** Before and during the solution, only a file that the step has the learner apply may be named. */
 export function namedBeside(step: Step, bench: Bench): string[] {
   const { sendings, patchings, releasings } = fileUsesOf(step);
-  const paths = [...sendings, ...patchings, ...(step.applies ? [step.applies] : [])].map(({ path }) => path);
+  const paths = [...sendings, ...patchings].map(({ path }) => path);
   paths.push(...releasings.flatMap(({ chart, values }) => [chart, ...values]));
   return adviceIn(step, bench)
     .filter(({ file }) => !paths.some((path) => path === '.' || isWithin(file, path)))

@@ -90,7 +90,7 @@ describe('the shop after a detour', { timeout: 120_000 }, () => {
   test('a file is not blamed for what a later command changed', async () => {
     await open('039-run-the-shop');
     await bench.play(editsOf('serve'));
-    expect(checkOf('serve', 'runs').finding).toMatch(/differs from the cluster.*does not have it/);
+    expect(checkOf('serve', 'runs').finding).toMatch(/shop\.yaml<\/code> defines Deployment.*is not applied/);
     await bench.play([APPLY, 'kubectl scale deployment/shop --replicas=0']);
     expect(checkOf('serve', 'runs').state).toBe('failing');
     expect(JSON.stringify(bench.stepView('serve'))).not.toContain('differs from the cluster');

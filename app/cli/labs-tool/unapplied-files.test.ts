@@ -63,17 +63,17 @@ async function told(): Promise<string> {
 }
 
 describe('a file that is not applied', { timeout: 60_000 }, () => {
-  test('is named with its command when it is new and when it is changed, in place of the old complaint', async () => {
+  test('is named with its command when it is new and when it is changed, before the finding and the tip', async () => {
     await open();
     save('my web.yaml', settings('slow'));
     expect(await told()).toBe(
-      "`my web.yaml` defines ConfigMap `web`, and is not applied. Run `kubectl apply -f 'my web.yaml'`.",
+      "`my web.yaml` defines ConfigMap `web`, and is not applied. Run `kubectl apply -f 'my web.yaml'`.\nTip: The mode decides.",
     );
     await bench.play(["kubectl apply -f 'my web.yaml'"]);
     expect(await told()).toMatch(/^In ConfigMap `web`, `mode` is `slow`\.\nTip: The mode decides\.$/);
     save('my web.yaml', settings('fast'));
     expect(await told()).toMatch(
-      /^`my web\.yaml` differs from the cluster.*`data\.mode: fast`.* Run `kubectl apply[^\n]*$/,
+      /^`my web\.yaml` differs from the cluster.*`data\.mode: fast`.* Run `kubectl apply.* `mode` is `slow`\.\nTip: The mode decides\.$/,
     );
 
     await bench.run.resetStep('do', () => Promise.resolve(0));
@@ -83,7 +83,7 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
   });
 
   test.each(['apply', 'create', 'apply --server-side'])('is not named after %s, whatever follows', async (verb) => {
-    await open();
+    await open({ solve: [APPLY] });
     const secret = manifest('Secret', 'web', { stringData: { word: 'hush' } });
     const documents = [settings('slow'), secret, pod({ resources: { requests: { cpu: 0.1 } } }), service(80)];
     save('web.yaml', Buffer.from(`\uFEFF${documents.join('---\n').replaceAll('\n', '\r\n')}`, 'utf16le'));
@@ -115,7 +115,7 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     save('web.yaml', settings('fast').replace('metadata:', 'metadta:'));
     expect(await told()).toMatch(/refused.*line \d/);
     save('web.yaml', settings('fast').replace('\ndata:', '\ndta:'));
-    expect(await told()).toMatch(/^`web\.yaml` is not applied, .*refused.*unknown field "dta"/);
+    expect(await told()).toMatch(/^`web\.yaml` is not applied, .*refused.*line \d: Unknown field "dta"/);
     save('web.yaml', settings('fast').replace('  mode', '\tmode'));
     expect(await told()).toMatch(/refused.*line \d/);
     save('web.yaml', `${pod()}---\n${service(80)}`);
@@ -127,7 +127,7 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
   });
 
   test('is no longer called refused once its kind is defined', async () => {
-    await open();
+    await open({ solve: ['kubectl apply -f moon.yaml'] });
     save('moon.yaml', manifest('Moon', 'io', {}, 'sky.example/v1'));
     expect(await told()).toContain('no kind Moon');
     const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }];
@@ -197,6 +197,45 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     expect(await told()).toContain(APPLY);
   });
 
+  test('is named beside a broken rule, if a field was removed from an applied copy of an export', async () => {
+    const marked = { kind: 'ConfigMap', metadata: { name: 'web', annotations: { default: 'true' } } };
+    await open({
+      constraints: [
+        { id: 'plain', name: 'It is no default', absent: marked, failure_message: 'Remove the annotation.' },
+      ],
+    });
+    await bench.play([
+      'kubectl create configmap first --from-literal=mode=fast',
+      'kubectl annotate configmap first default=true',
+      'kubectl get configmap first -o yaml > web.yaml',
+      { edit: 'web.yaml', replace: 'name: first', with: 'name: web' },
+      APPLY,
+    ]);
+    expect(await told()).not.toContain('web.yaml');
+    await bench.play([{ edit: 'web.yaml', replace: '    default: "true"\n', with: '' }]);
+    expect(await told()).toMatch(/^`web\.yaml` differs.*default.*Remove the annotation/);
+  });
+
+  test('says in which namespace it has landed', async () => {
+    await open();
+    save('web.yaml', settings('slow'));
+    await bench.play([APPLY, 'kubectl create namespace other']);
+    save('web.yaml', settings('fast'));
+    await bench.play([`${APPLY} -n other`]);
+    expect(await told()).toContain(`is applied in namespace \`other\`, and not in \`default\`. Run \`${APPLY}\`.`);
+  });
+
+  test("is named if it is in a Kustomize folder of the learner's own", async () => {
+    await open({ solve: [APPLY] });
+    save('mine/kustomization.yaml', 'resources: [settings.yaml]\n');
+    save('mine/settings.yaml', settings('slow'));
+    expect(await told()).toMatch(/defines ConfigMap `web`.* Run `kubectl apply -k mine`/);
+    await bench.play(['kubectl apply -k mine']);
+    expect(await told()).not.toContain('kubectl');
+    save('mine/settings.yaml', settings('fast'));
+    expect(await told()).toMatch(/differs.* Run `kubectl apply -k mine`/);
+  });
+
   test('gets the command of an overlay or a patch, where the step uses one', async () => {
     const patch = 'kubectl patch configmap web --patch-file mode.yaml';
     const files = { 'prod/kustomization.yaml': 'resources: [web.yaml]\n', 'prod/web.yaml': settings('slow') };
@@ -239,7 +278,10 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
   test("is named while the editor's text is not saved", async () => {
     const run = await open({ solve: [{ write: 'Dockerfile', content: '' }] });
     const toldWith = async (name: string, text: string): Promise<string | undefined> => {
-      await run.grader.gradeWork(run.step('do'), { ...run.context(), drafts: () => new Map([[name, text]]) });
+      await run.grader.gradeWork(run.step('do'), {
+        ...run.context(),
+        drafts: () => ({ texts: new Map([[name, text]]) }),
+      });
       return run.grader.resultsOf(run.step('do')).get('fast')?.unapplied;
     };
     save('web.yaml', settings('slow'));

@@ -31,6 +31,8 @@ export interface DiskContent extends FileContent {
 export interface EditorSession {
   readonly files: readonly { readonly path: string; readonly draft?: FileContent }[];
   readonly active?: string;
+  /** `kubectl edit` waited for the editor when this was stored. */
+  readonly isEditWaiting?: boolean;
   /** The learner's own folder that was open. */
   readonly folder?: string;
 }

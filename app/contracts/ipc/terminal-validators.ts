@@ -26,6 +26,7 @@ export const terminalLayout = z.strictObject({
 export const editorSession = z.strictObject({
   files: z.array(z.strictObject({ path, draft: z.strictObject(content).optional() })),
   active: path.optional(),
+  isEditWaiting: z.boolean().optional(),
   folder: path.optional(),
 });
 

@@ -459,7 +459,7 @@ const step = z.strictObject({
   whySimulatorOnly: z.string().optional(),
   /** The same for a context, which may be built in any way, and whose nodes Orrery cannot reach. */
   whyNotOnContext: z.string().optional(),
-  /** Manifests that a failing check names when they are not applied, even untouched ones. An edited file needs no entry. */
+  /** The file or folder that the step asks to apply, if its solution does not show that. */
   applies: z.strictObject(manifestSource).optional(),
   /** Run once, when the reader reaches the step. */
   setup: actions.optional(),

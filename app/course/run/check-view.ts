@@ -64,7 +64,7 @@ function remarkOn({ over, requires }: Check, { hint, lacksWitness, isUnderway }:
 /** @param sentence HTML: what the check read, where that belongs in the finding */
 function failure(check: Check, role: Role, grade: Grade, isHidden: boolean, sentence?: string): CheckView {
   const { needsReset, error, lasting, outage, isHintNew } = grade;
-  const remark = grade.awaitsEdit ? undefined : remarkOn(check, grade);
+  const remark = remarkOn(check, grade);
   const words = inlineHtml(joined([check.failure_message, grade.advice]));
   // A rule has one way to be broken, so its words say what has happened. A request can fail in many.
   const isRule = (role === 'constraint' && !check.http) || needsReset === true;
@@ -72,12 +72,10 @@ function failure(check: Check, role: Role, grade: Grade, isHidden: boolean, sent
     inlineHtml(circumstances(grade, isHidden)),
     isRule && !grade.lacksWitness && words,
     // A remark takes the place of what was read, but not of the value that was found.
-    !grade.awaitsEdit &&
-      (remark ? (grade.seen?.isValue && !isHidden) || grade.hasNothingToJudge : !(outage && error)) &&
-      sentence,
+    (remark ? (grade.seen?.isValue && !isHidden) || grade.hasNothingToJudge : !(outage && error)) && sentence,
     remark && inlineHtml(remark),
   ]);
-  const tip = !isRule && !remark && !outage && !grade.awaitsEdit && wasJudged(grade) && words;
+  const tip = !isRule && !remark && !outage && wasJudged(grade) && words;
   return {
     ...identityOf(check, role),
     // A rule that could not be evaluated is not known to be broken.

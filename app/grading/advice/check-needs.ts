@@ -11,6 +11,10 @@ export interface Needs {
   readonly loadBalancer: boolean;
   /** The whole names and values that it asks about, among which a node's can be. */
   readonly names: ReadonlySet<string>;
+  /** Those whose objects it lists. */
+  readonly kinds: readonly string[];
+  /** It compares some name, so it may not be about every object of those kinds. */
+  readonly picksByName: boolean;
 }
 
 /** What an expression or a partial object is made of. */
@@ -44,6 +48,8 @@ export function needsOf(check: Check): Needs {
   const terms: Terms = { kinds: object ? [object.kind] : [], fields: [], values: [] };
   addObject(object, terms);
   if (cel !== undefined) addExpression(parseExpression(cel).ast, terms);
+  const isAboutBalancer = terms.fields.includes('loadBalancer') || terms.values.includes('LoadBalancer');
+  for (const [, inUrl] of http?.url.matchAll(/\{\{(.+?)\}\}/g) ?? []) addExpression(parseExpression(inUrl!).ast, terms);
   const { kinds, fields, values } = terms;
   const parts = trace.flatMap(({ from = '', to = '' }) => [...from.split('/'), ...to.split('/')]);
   return {
@@ -51,8 +57,10 @@ export function needsOf(check: Check): Needs {
       (http ?? inPod ?? logs ?? hang) !== undefined ||
       kinds.some((kind) => kind === 'Pod' || kind === 'EndpointSlice') ||
       fields.some((field) => field === 'status' || field === 'rolledOut'),
+    kinds: kinds.filter(Boolean),
+    picksByName: object ? object.metadata?.name !== undefined : fields.includes('named') || fields.includes('name'),
     serviceRules: http !== undefined,
-    loadBalancer: fields.includes('loadBalancer') || values.includes('LoadBalancer'),
+    loadBalancer: isAboutBalancer,
     names: new Set([...values, ...parts, ...[http?.node, onNode?.node].flatMap((node) => node ?? [])]),
   };
 }

@@ -19,8 +19,9 @@ export interface CheckContext {
   readonly signal: AbortSignal;
   /** The learner's folder. */
   readonly files?: string | undefined;
-  /** The editor's unsaved texts, by their paths in that folder. */
-  readonly drafts?: (() => ReadonlyMap<string, string>) | undefined;
+  /** The editor's unsaved texts, by their paths in that folder, and whether `kubectl edit` waits for it. */
+  readonly drafts?:
+    (() => { readonly texts: ReadonlyMap<string, string>; readonly isEditWaiting?: boolean }) | undefined;
   /** The node whose home directory takes the place of that folder. */
   readonly host?: string | undefined;
   /** The folder with the bundled kubectl. By default, that of a checkout. */

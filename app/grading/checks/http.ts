@@ -1,6 +1,7 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import type { RequestRecord } from '../../cluster/visitors.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import { FIRST_ERROR_CODE } from '../../explain/traffic/outcome.ts';
 import { failureSighting, NO_ADDRESS, responseSighting } from '../sightings/http-sightings.ts';
 import { requestEnd } from '../sightings/request-end.ts';
 import { targetSighting } from '../sightings/request-targets.ts';
@@ -36,7 +37,8 @@ async function withPath(
   context: CheckContext,
 ): Promise<Sighting> {
   const target = spec.fails ? {} : await targetSighting(url, spec, outcome, context).catch((): Sighting => ({}));
-  const end = record && (await requestEnd(record, spec.pod, context).catch(() => undefined));
+  const errorStatus = !spec.fails && typeof outcome === 'number' && outcome >= FIRST_ERROR_CODE ? outcome : undefined;
+  const end = record && (await requestEnd(record, spec.pod, errorStatus, context).catch(() => undefined));
   // With a response, the target is a route or a Service that did pass the request on.
   const serviceSays = end && typeof outcome === 'string' ? end.serviceSays : 'more';
   const ofTarget = serviceSays === 'nothing' ? '' : target.detail;

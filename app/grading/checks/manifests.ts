@@ -31,7 +31,7 @@ function isNearer(one: readonly Mismatch[], other: readonly Mismatch[]): boolean
   return (lacking(one) - lacking(other) || one.length - other.length) < 0;
 }
 
-export async function mismatchesInWords(
+async function mismatchesInWords(
   mismatches: readonly Mismatch[],
   { texts, readings }: ManifestFolder,
   context: CheckContext,

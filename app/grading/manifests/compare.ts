@@ -4,7 +4,7 @@ import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import type { CheckContext } from '../checks/check.ts';
 import { authored, storedForm, without } from './as-stored.ts';
 import { conflictingCopies } from './copies.ts';
-import { concerns, differences, isLeftOut, type Difference } from './field-differences.ts';
+import { concerns, differences, isLeftOut } from './field-differences.ts';
 import { isReplaceable, leftovers } from './leftovers.ts';
 import { isAutoscaled, liveObjects, namesNeedingManifest } from './live-objects.ts';
 import { keyOf, namespaceOf, type Definition, type Reading, type Unreadable } from './read-manifests.ts';
@@ -27,8 +27,6 @@ export interface Mismatch {
   readonly refusedFile?: string;
   /** No file defines the object, perhaps because of a mistake in one. */
   readonly lacksManifest?: boolean;
-  /** The field that differs, if it is about one. */
-  readonly difference?: Difference;
   /** The way out, if applying the file is none. */
   readonly remedy?: string;
 }
@@ -96,7 +94,7 @@ function lackOf(key: string, { definitions }: Reading, { path, namespace, object
 }
 
 /** How one definition differs from its object in the cluster. */
-export async function compareObject(
+async function compareObject(
   definition: Definition,
   { definitions }: Pick<Reading, 'definitions'>,
   spec: Omit<Spec, 'objects'>,
@@ -128,7 +126,6 @@ export async function compareObject(
   const mayReplace = kept.length > 0 && (await isReplaceable(inSameFile, spec.namespace, context));
   return (causes.length > 0 ? causes : found).map((difference) => ({
     text: differenceInWords(definition, difference),
-    difference,
     ...(kept.includes(difference) && { remedy: leftoverRemedy(definition, spec.namespace, mayReplace) }),
   }));
 }

@@ -1,4 +1,5 @@
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import { gistOfResponse } from '../../explain/traffic/response-gist.ts';
 import { code, withFullStop, type Sighting } from './sighting.ts';
 
 const ERRORS_FROM = 400;
@@ -38,8 +39,8 @@ export function responseSighting(
   const request = requestTo(url, spec);
   if (spec.fails || response.code !== (spec.code ?? 200)) {
     const isError = !spec.fails && response.code >= ERRORS_FROM;
-    const isPlain = isError && response.body.trim() !== '' && !response.body.includes('<');
-    const words = isPlain ? `: ${code(response.body)}` : '';
+    const gist = isError ? gistOfResponse(response.body) : undefined;
+    const words = gist ? `: ${code(gist)}` : '';
     return {
       symptom: isError
         ? 'A test request got an error in response.'

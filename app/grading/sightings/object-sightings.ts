@@ -76,7 +76,7 @@ export function unwantedSighting(kind: string, object: Found, mustNotExist: bool
   const seen = { about: kind, fallback, objects: [refOf(kind, object)] };
   if (object.metadata?.deletionTimestamp) return { ...seen, detail: `${label} is still terminating.` };
   if (mustNotExist) return { ...seen, detail: `${label} still exists.` };
-  return { ...seen, about: object.metadata?.name ?? kind, detail: `${label} does not meet this.` };
+  return { ...seen, about: object.metadata?.name ?? kind, detail: `It fails because of ${label}.` };
 }
 
 /** @param count of the objects that pass the check's conditions, which says nothing about how many exist */

@@ -31,6 +31,28 @@ function differences(field: Field, found: unknown, wanted: unknown): Sighting[] 
   return differences(below(`[${(entry['name'] as string | undefined) ?? found.indexOf(entry)}]`), entry, lacking);
 }
 
+function matches(field: Field, found: unknown, part: unknown): Sighting[] {
+  const below = (step: string): Field => ({ ...field, steps: [...field.steps, step] });
+  if (isMap(part) && isMap(found))
+    return Object.keys(part).flatMap((key) => matches(below(key), found[key], part[key]));
+  const [first] = Array.isArray(part) ? (part as unknown[]) : [];
+  const entry: unknown = Array.isArray(found) && found.find((one) => contains(one, first));
+  if (!isMap(entry)) return [fieldSighting(field, found)];
+  return matches(
+    below(`[${(entry['name'] as string | undefined) ?? (found as unknown[]).indexOf(entry)}]`),
+    entry,
+    first,
+  );
+}
+
+/** The field in which an object has what no object may have. */
+export function unwantedField(
+  { kind, apiVersion: _version, ...fields }: PartialObject,
+  object: KubeObject,
+): string | undefined {
+  return mostTelling(matches({ kind, object, steps: [] }, object, fields)).detail;
+}
+
 /** @param near the objects of that kind, with the wanted namespace and name */
 export function partialSighting(wanted: PartialObject, [nearest]: readonly KubeObject[]): Sighting {
   const { kind, metadata } = wanted;

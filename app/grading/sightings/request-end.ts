@@ -8,6 +8,9 @@ import type { CheckContext } from '../checks/check.ts';
 import { listObjects } from '../checks/objects.ts';
 import { code, listed } from './sighting.ts';
 
+/** Where the simulator runs the proxy of every Ingress and Gateway. */
+const PROXY_NAMESPACE = 'orrery-gateway';
+
 /** More would bury the hop. */
 const MOST_OPENINGS = 4;
 
@@ -99,13 +102,31 @@ async function lossOf(hop: Hop, subject: string, context: CheckContext): Promise
   }
 }
 
+/** A proxy gives these by itself when the Pod that it has reached hangs up or keeps silent. */
+const GATEWAY_ERRORS = [502, 504];
+
+const isProxy = (pod: Stored<Pod> | undefined): boolean => pod?.metadata.namespace === PROXY_NAMESPACE;
+
+/** Who gave an error response. @param reached the Pod at the end of each connection that was made */
+export function whoAnswered(reached: readonly (Stored<Pod> | undefined)[], status: number): string | undefined {
+  const [first, ...onward] = reached;
+  if (!first || !isProxy(first)) return first && `That response came from the app, ${nameOf(first)}.`;
+  if (onward.length === 0) return 'That response came from the proxy, and the request reached no app.';
+  const [app] = onward;
+  if (!app) return undefined;
+  if (GATEWAY_ERRORS.includes(status)) return `The proxy passed the request on to ${nameOf(app)}.`;
+  return `That response came from the app, ${nameOf(app)}, and not from the proxy.`;
+}
+
 /**
- * Undefined if every connection was made, so that the response or the error says all that is known.
+ * Undefined if the response or the error says all that is known.
  * @param client `NAMESPACE/NAME`, if a Pod sent the request
+ * @param errorStatus of a response that the check did not want
  */
 export async function requestEnd(
   { lookup, connections }: RequestRecord,
   client: string | undefined,
+  errorStatus: number | undefined,
   context: CheckContext,
 ): Promise<RequestEnd | undefined> {
   const last = connections.at(-1) ?? lookup;
@@ -126,11 +147,16 @@ export async function requestEnd(
   }
   const isPassedOn = from && before;
   const sentence = await lossOf({ ...ends, protocol: 'TCP' }, 'the connection', context);
-  if (!sentence) return undefined;
+  const connected = connections.filter(({ outcome }) => outcome === 'connected').map(({ address }) => podAt(address));
+  const answerer = errorStatus === undefined ? undefined : whoAnswered(connected, errorStatus);
+  if (!sentence) return answerer ? { sentence: answerer, serviceSays: 'more' } : undefined;
   // A denial names the sender itself.
   const reached =
     isPassedOn && !last.outcome.endsWith('-denied')
-      ? `It reached ${nameOf(from)}, which tried to connect onward. `
-      : '';
-  return { sentence: reached + sentence, serviceSays: SERVICE_SAYS[last.outcome] };
+      ? `It reached ${nameOf(from)}, which tried to connect onward.`
+      : undefined;
+  return {
+    sentence: [answerer ?? reached, sentence].filter(Boolean).join(' '),
+    serviceSays: SERVICE_SAYS[last.outcome],
+  };
 }

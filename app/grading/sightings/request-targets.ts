@@ -11,7 +11,7 @@ import { code, listed, type Sighting } from './sighting.ts';
 type Route = Ingress & { readonly spec?: { readonly hostnames?: readonly string[] } };
 
 /** A proxy's own answers when no rule matches, or no backend does. */
-const ROUTING_ERRORS = [404, 502, 503];
+const ROUTING_ERRORS = [404, 500, 502, 503];
 const MOST_RULES = 3;
 
 function isAddressOf({ spec, status }: Service, { hostname, port }: URL): boolean {

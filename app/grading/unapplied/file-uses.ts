@@ -1,6 +1,6 @@
 // What a step does with the learner's files, as its solution and checks show. Authors need not declare it.
 import { posix } from 'node:path';
-import type { Check, SolutionLine } from '../../contracts/lab/index.ts';
+import type { Check, SolutionLine, Step } from '../../contracts/lab/index.ts';
 import { kindOfPlural } from '../checks/expression.ts';
 
 /** A command of the solution that sends a file or a folder to the API server. */
@@ -11,6 +11,8 @@ export interface Sending {
   readonly namespace?: string | undefined;
   /** The flags that choose who sends it, such as `--as=dev`. */
   readonly identity: readonly string[];
+  /** It stands in the step's `applies`, so how to send it is not what the learner is to work out. */
+  readonly isDeclared?: boolean;
 }
 
 /** A `kubectl patch KIND NAME --patch-file` of the solution. */
@@ -41,11 +43,14 @@ export interface FileUses {
   readonly mentioned: readonly string[];
   /** The files and folders that the checks read. */
   readonly checked: readonly string[];
-  /** A manifest of a Pod may then be meant for a kubelet, and not for the API server. */
-  readonly worksOnNode: boolean;
+  /** The folders from which an image, a release or an overlay is made. */
+  readonly readWhole: readonly string[];
+  /** Helm or Git takes the objects to the cluster, so `kubectl apply` would be the wrong way. */
+  readonly releasesOtherwise: boolean;
+  readonly pushes: boolean;
 }
 
-export interface Work {
+export interface Work extends Pick<Step, 'applies'> {
   readonly checks: readonly Check[];
   readonly solve?: readonly SolutionLine[] | undefined;
 }
@@ -101,19 +106,24 @@ function commandsIn(line: SolutionLine): string[][] {
   return line.split(/&&|[;|\n]/).map((command) => command.match(/[^\s'"<>]+/g) ?? []);
 }
 
-export function fileUsesOf({ checks, solve = [] }: Work): FileUses {
+export function fileUsesOf({ checks, solve = [], applies }: Work): FileUses {
   const commands = solve.flatMap(commandsIn);
-  const words = commands.flat();
+  const pathsIn = (words: readonly string[]): string[] => words.map((word) => plainPath(word.split('=').at(-1)!));
+  const declared: Sending[] = applies
+    ? [{ ...applies, as: 'manifest', verb: 'apply', identity: [], isDeclared: true }]
+    : [];
+  const makesFromFolder = ([program, topic, ...rest]: string[]): boolean =>
+    program === 'helm' || (program === 'lab' && topic === 'image') || rest.includes('-k');
   return {
     releasings: commands.flatMap(releasingsIn),
     patchings: commands.flatMap(patchingsIn),
-    sendings: commands.flatMap(sendingsIn),
-    mentioned: words.map((word) => plainPath(word.split('=').at(-1)!)),
+    sendings: [...declared, ...commands.flatMap(sendingsIn)],
+    mentioned: pathsIn(commands.flat()),
     checked: checks
       .flatMap(({ file, overlay, chart, manifests }) => [file?.path, overlay?.path, chart?.path, manifests?.path])
       .flatMap((path) => (path === undefined ? [] : plainPath(path))),
-    worksOnNode:
-      solve.some((line) => typeof line === 'object' && 'node' in line) ||
-      words.some((word) => word.includes('/etc/kubernetes/')),
+    readWhole: pathsIn(commands.filter(makesFromFolder).flat()),
+    releasesOtherwise: commands.some(([program]) => program === 'helm' || program === 'git'),
+    pushes: commands.some(([program, verb]) => program === 'git' && verb === 'push'),
   };
 }

@@ -6,17 +6,21 @@ import { liveObjects } from '../manifests/live-objects.ts';
 import { byObject, type Definition } from '../manifests/read-manifests.ts';
 import { lastApplied } from '../manifests/writers.ts';
 import type { Candidate } from './candidates.ts';
-import { divergenceOf, type Divergence } from './unsent-changes.ts';
+import { isSubject } from './concerns.ts';
+import { divergenceOf, divergenceOverTime, type Divergence } from './unsent-changes.ts';
 
 export interface Standing extends Divergence {
+  readonly file: Candidate;
   readonly definition: Definition;
   /** Where it goes. Undefined for a kind without namespaces, or one that is not served. */
-  readonly namespace: string | undefined;
+  readonly namespace?: string | undefined;
   /** Undefined if the cluster does not serve the kind. */
-  readonly resource: string | undefined;
-  readonly live: KubeObject | undefined;
-  /** The file names no namespace, and was applied as it is to another one. */
-  readonly isElsewhere: boolean;
+  readonly resource?: string;
+  readonly live?: KubeObject | undefined;
+  /** The file names no namespace, and was applied as it is to this other one. */
+  readonly appliedIn?: string | undefined;
+  /** Helm and Flux deliver their objects themselves. */
+  readonly isDelivered?: boolean;
 }
 
 /** These are requests. The API server stores no such object, so nothing shows whether one was sent. */
@@ -24,22 +28,9 @@ const REQUEST_KINDS = /^(Binding|Eviction|TokenRequest|(Token|\w*Subject\w*)Revi
 
 const AGREES: Divergence = { unsent: [], overwritten: [] };
 
-/** Helm and Flux deliver their objects themselves. */
-export function isDelivered({ definition, live }: Standing): boolean {
-  const { labels = {} } = (live ?? definition.object).metadata;
-  return labels['app.kubernetes.io/managed-by'] === 'Helm' || 'kustomize.toolkit.fluxcd.io/name' in labels;
-}
-
-/** Whether it is the object that a check asks for. */
-export function isSubject({ definition: { object }, namespace }: Standing, subject: Subject): boolean {
-  const isHere = namespace === undefined || (subject.namespace ?? namespace) === namespace;
-  return object.kind === subject.kind && object.metadata.name === subject.name && isHere;
-}
-
 /** Undefined if the kind is not served. That is remembered for a while, but the learner may just have defined it. */
 async function objectsOfKind(
-  apiVersion: string,
-  kind: string,
+  { object: { apiVersion, kind } }: Definition,
   context: CheckContext,
 ): Promise<KubeObject[] | undefined> {
   const known = await liveObjects({ apiVersion, kind }, context);
@@ -50,40 +41,37 @@ async function objectsOfKind(
 }
 
 async function standingOf(
+  file: Candidate,
   definition: Definition,
-  intended: string | undefined,
   subjects: readonly Subject[],
   context: CheckContext,
 ): Promise<Standing> {
   const { object } = definition;
   const { apiVersion, kind, metadata } = object;
-  const all = await objectsOfKind(apiVersion, kind, context);
-  if (!all)
-    return { ...AGREES, definition, namespace: undefined, resource: undefined, live: undefined, isElsewhere: false };
+  const all = await objectsOfKind(definition, context);
+  if (!all) return { ...AGREES, file, definition };
   const { namespaced, resource } = await context.cluster.client.resolveKind(apiVersion, kind);
   const namesakes = all.filter((one) => one.metadata.name === metadata.name);
   const homes = namesakes.map((one) => one.metadata.namespace);
-  const asked = subjects.find((one) => one.kind === kind && one.name === metadata.name)?.namespace;
-  const existing = homes.includes('default') ? undefined : homes[0];
-  const namespace = namespaced ? String(metadata.namespace || (intended ?? asked ?? existing ?? 'default')) : undefined;
+  const asked = subjects.find((one) => one.namespace && isSubject(object, one))?.namespace;
+  const likeliest = file.sending?.namespace ?? asked ?? (homes.includes('default') ? undefined : homes[0]);
+  const namespace = namespaced ? String(metadata.namespace || (likeliest ?? 'default')) : undefined;
   const live = namesakes.find((one) => one.metadata.namespace === namespace);
-  const holdsFile = (one: KubeObject): boolean => divergenceOf(object, one).unsent.length === 0;
-  const isElsewhere = !live && !metadata.namespace && namesakes.some((one) => lastApplied(one) && holdsFile(one));
-  return { ...(live ? divergenceOf(object, live) : AGREES), definition, namespace, resource, live, isElsewhere };
+  const holdsFile = (one: KubeObject): boolean => !!lastApplied(one) && divergenceOf(object, one).unsent.length === 0;
+  const appliedIn = metadata.namespace
+    ? undefined
+    : namesakes.find((one) => one !== live && holdsFile(one))?.metadata.namespace;
+  const { labels } = (live ?? object).metadata;
+  const isDelivered =
+    labels?.['app.kubernetes.io/managed-by'] === 'Helm' || !!labels?.['kustomize.toolkit.fluxcd.io/name'];
+  const divergence = live ? await divergenceOverTime(definition, live, context) : AGREES;
+  return { ...divergence, file, definition, namespace, resource, live, appliedIn, isDelivered };
 }
 
-/**
- * @param namespace where the step puts an object whose manifest names none, if that is known
- * @param subjects what the failing checks ask for
- */
-export function standingsOf(
-  { reading }: Pick<Candidate, 'reading'>,
-  namespace: string | undefined,
-  subjects: readonly Subject[],
-  context: CheckContext,
-): Promise<Standing[]> {
+/** @param subjects what the failing checks concern */
+export function standingsOf(file: Candidate, subjects: readonly Subject[], context: CheckContext): Promise<Standing[]> {
   // Of two definitions of an object, the later one takes effect.
-  const effective = byObject(reading.definitions, '').map((copies) => copies.at(-1)!);
+  const effective = byObject(file.reading.definitions, '').map((copies) => copies.at(-1)!);
   const stored = effective.filter(({ object }) => !REQUEST_KINDS.test(object.kind));
-  return Promise.all(stored.map((definition) => standingOf(definition, namespace, subjects, context)));
+  return Promise.all(stored.map((definition) => standingOf(file, definition, subjects, context)));
 }

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject, Secret } from '../../contracts/k8s/index.ts';
 import type { CheckContext } from '../checks/check.ts';
 import { normalized } from '../checks/objects.ts';
-import { asWritten, authored } from '../manifests/as-stored.ts';
+import { asWritten, authored, storedForm } from '../manifests/as-stored.ts';
 import { dryRun, REFUSALS } from '../manifests/dry-run.ts';
 import { differences, valueAt, type Difference } from '../manifests/field-differences.ts';
 import { tryToMerge } from '../manifests/leftovers.ts';
@@ -12,10 +12,10 @@ import { remembered } from '../manifests/remembered.ts';
 import { lastApplied, wasPatched } from '../manifests/writers.ts';
 
 type Answer = Awaited<ReturnType<typeof dryRun>>;
+export type Refusal = Extract<Answer, { code: number }>;
 
 /** Admission refuses with 403, and validation with one of the others. */
-const isRefusal = (answer: Answer): answer is Extract<Answer, { code: number }> =>
-  'code' in answer && [403, ...REFUSALS].includes(answer.code);
+const isRefusal = (answer: Answer): answer is Refusal => 'code' in answer && [403, ...REFUSALS].includes(answer.code);
 
 /** The fields that an author decides, spelled as the API server stores them where that needs no request. */
 export function comparable(object: KubeObject): unknown {
@@ -37,15 +37,23 @@ export interface Divergence {
   readonly unsent: readonly Difference[];
   /** A later command or a fault set these fields, and an apply would set them back. */
   readonly overwritten: readonly Difference[];
+  /** The unsent changes are fields that were removed from the file, and that an apply would keep. */
+  readonly isKept?: boolean;
 }
 
 export function divergenceOf(manifest: KubeObject, live: KubeObject): Divergence {
   const record = lastApplied(live);
   const sent = record && comparable(record);
-  const isExport = manifest.metadata.uid !== undefined || manifest.metadata.resourceVersion !== undefined;
+  const { uid, resourceVersion } = manifest.metadata;
+  // A copy from `kubectl get` that has itself been applied is a manifest like any other.
+  const wasSent = uid === record?.metadata.uid && resourceVersion === record?.metadata.resourceVersion;
+  const isExport = (uid ?? resourceVersion) !== undefined && !wasSent;
   const isUnsent = ({ path, inFile }: Difference): boolean => {
     // kubectl's record has an empty map of annotations, which the file never had.
-    if (inFile === undefined) return !isExport && differences(undefined, valueAt(sent, path)).length > 0;
+    if (inFile === undefined)
+      return (
+        (!isExport || isCurrentExport(manifest, live, path)) && differences(undefined, valueAt(sent, path)).length > 0
+      );
     if (isCurrentExport(manifest, live, path)) return true;
     if (sent && differences(inFile, valueAt(sent, path)).length === 0) return false;
     return (sent !== undefined && !isExport) || !wasPatched(live, path);
@@ -57,9 +65,31 @@ export function divergenceOf(manifest: KubeObject, live: KubeObject): Divergence
   };
 }
 
-export interface Trial {
-  /** The API server's words, if it would refuse the manifest. */
-  readonly refusal?: string;
+/** Without kubectl's record, as after `kubectl create`, only the file's earlier version shows that a field was removed. */
+export async function divergenceOverTime(
+  definition: Definition,
+  live: KubeObject,
+  context: CheckContext,
+): Promise<Divergence> {
+  const divergence = divergenceOf(definition.object, live);
+  if (divergence.unsent.length > 0) return divergence;
+  const agreed = remembered(context, `agreed ${definition.file} ${keyOf(live)}`, live.metadata.uid ?? '', () =>
+    comparable(definition.object),
+  );
+  const removedFrom = (object: KubeObject): Difference[] =>
+    differences(comparable(object), comparable(live)).filter(
+      ({ path, inFile }) => inFile === undefined && valueAt(agreed, path) !== undefined && !wasPatched(live, path),
+    );
+  const removed = removedFrom(definition.object);
+  if (removed.length === 0) return divergence;
+  // The server fills in a default again.
+  const trial = await storedForm(definition, live.metadata.namespace ?? '', live, context).catch(() => undefined);
+  const unsent = trial && 'stored' in trial ? removedFrom(trial.stored) : [];
+  return { ...divergence, unsent, isKept: unsent.length > 0 };
+}
+
+interface Trial {
+  readonly refusal?: Refusal;
   /** Without those that are only another spelling, such as `0.5` for `500m`. */
   readonly changes: readonly Difference[];
 }
@@ -80,7 +110,7 @@ export function tryUpdate(
     const written = asWritten(object, live);
     const body = { ...written, metadata: { ...written.metadata, resourceVersion: live.metadata.resourceVersion } };
     const replaced = await dryRun({ method: 'PUT', body, namespace: live.metadata.namespace ?? '' }, context);
-    return { changes: unsent, ...(isRefusal(replaced) && { refusal: merged.message }) };
+    return { changes: unsent, ...(isRefusal(replaced) && { refusal: replaced }) };
   });
 }
 
@@ -94,16 +124,15 @@ function isChangedIn(merged: KubeObject, live: KubeObject, { path, inFile }: Dif
 /** A refusal can depend on other objects, such as a quota or a policy, so a creation is tried again after this long. */
 const TRIAL_LASTS_MS = 5_000;
 
-/** The API server's words, if it would refuse to create the object. */
 export async function refusalToCreate(
   { file, object }: Definition,
   namespace: string,
   context: CheckContext,
-): Promise<string | undefined> {
+): Promise<Refusal | undefined> {
   const body = asWritten(object, undefined);
   const input = JSON.stringify([body, namespace, Math.floor(context.now / TRIAL_LASTS_MS)]);
   const answer = await remembered(context, `create ${file} ${keyOf(object)}`, input, () =>
     dryRun({ method: 'POST', body, namespace }, context),
   );
-  return isRefusal(answer) ? answer.message : undefined;
+  return isRefusal(answer) ? answer : undefined;
 }

@@ -1,5 +1,7 @@
 // The manifests that the learner has, and which of them are new or changed since a step began.
 import { createHash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import type { CheckContext } from '../checks/check.ts';
 import { readLearnerFiles } from '../learner-files.ts';
 import { readPlainFiles, type Reading } from '../manifests/read-manifests.ts';
@@ -11,6 +13,8 @@ export interface WrittenFile {
   readonly text: string;
   readonly reading: Reading;
   readonly isUnsaved: boolean;
+  /** Undefined if it was never saved. The files of a node all have the same time. */
+  readonly savedAt: number | undefined;
   /** It was created or changed in this step. Comments, layout and encoding do not count. */
   readonly isEdited: boolean;
 }
@@ -35,8 +39,12 @@ function savedManifests(context: CheckContext): Map<string, string> {
 
 /** The editor's texts that differ from their files, of any type. */
 function unsavedTexts(context: CheckContext): Map<string, string> {
-  const drafts = context.host === undefined ? [...(context.drafts?.() ?? [])] : [];
+  const drafts = context.host === undefined ? [...(context.drafts?.().texts ?? [])] : [];
   return new Map(drafts.filter(([path, text]) => readLearnerFiles(context, path)[0]?.[1] !== text));
+}
+
+function savedAtOf(path: string, { files = '', host }: CheckContext): number | undefined {
+  return host === undefined ? statSync(join(files, path), { throwIfNoEntry: false })?.mtimeMs : 0;
 }
 
 /** What `writtenFiles` later compares with. */
@@ -55,6 +63,7 @@ export function writtenFiles(digestsAtStart: readonly string[], context: CheckCo
       text,
       reading: readPlainFiles([[path, text]], context),
       isUnsaved: unsaved.has(path),
+      savedAt: savedAtOf(path, context),
       isEdited: !digestsAtStart.includes(digestOf(path, text, context)),
     };
   });

@@ -7,7 +7,7 @@ import type { Handlers } from '../../contracts/ipc/host.ts';
 import type { Notice } from '../../contracts/ipc/index.ts';
 import type { TaskView } from '../../contracts/practice/index.ts';
 import { moveOver } from '../../workspaces/files.ts';
-import { draftsIn } from '../../workspaces/editor-session.ts';
+import { draftReader } from '../../workspaces/editor-session.ts';
 import type { WorkspaceStore } from '../../workspaces/store.ts';
 import { UndoCopy } from '../../workspaces/undo-copy.ts';
 import type { Activity, ListedWorkspace, WorkspaceDefinition, WorkspaceKind } from '../../workspaces/workspace-kind.ts';
@@ -143,7 +143,7 @@ export class TaskKind implements WorkspaceKind {
       drawn,
       cluster,
       files,
-      drafts: () => draftsIn(root),
+      drafts: draftReader(root),
       tools: this.#options.tools,
       examConditions,
       freshFiles: !known,

@@ -10,7 +10,7 @@ import { TODAY, type RoundMode, type RoundRequest, type RoundView } from '../../
 import type { ShellTools } from '../../course/solution-shell/script-shell.ts';
 import { logDefect } from '../../shared/defect.ts';
 import { NO_RULES } from '../../workspaces/gate.ts';
-import { draftsIn } from '../../workspaces/editor-session.ts';
+import { draftReader } from '../../workspaces/editor-session.ts';
 import type { WorkspaceStore } from '../../workspaces/store.ts';
 import type {
   Activity,
@@ -242,7 +242,7 @@ export class RepKind implements WorkspaceKind {
     const surroundings = { cluster, shell, clock, notify };
     this.#activity =
       attempt instanceof RepAttempt
-        ? new RepActivity({ ...surroundings, attempt, drafts: () => draftsIn(store.folders(TODAY).root) })
+        ? new RepActivity({ ...surroundings, attempt, drafts: draftReader(store.folders(TODAY).root) })
         : new SituationActivity({ ...surroundings, attempt });
     this.#announce();
     return this.#activity;

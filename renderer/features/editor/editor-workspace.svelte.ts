@@ -3,8 +3,12 @@ import type { WorkspaceFolder } from '../../../app/contracts/ipc/terminals.ts';
 import { bridge } from '../../bridge/bridge.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import { OpenFile } from './open-file.svelte.ts';
-import { draftPath, isAbsolute } from './paths.ts';
+import { baseName, draftPath, isAbsolute } from './paths.ts';
 import { SchemaCache } from './schema-cache.ts';
+
+/** Git and `lab edit --wait` can wait for a file too. */
+const isForKubectlEdit = ({ waitingRequest, ref }: OpenFile): boolean =>
+  waitingRequest !== undefined && baseName(ref.path).startsWith('kubectl-edit-');
 
 /** The files of one workspace. Every change to unsaved text is stored as a draft, so it survives leaving and quitting. */
 export class EditorWorkspace {
@@ -172,6 +176,12 @@ export class EditorWorkspace {
       taken.push(path);
       return { path, draft: hasUnsavedWork ? { text, version: baseVersion } : undefined };
     });
-    return { files, folder: this.#where.folder, active: this.active && files[kept.indexOf(this.active)]?.path };
+    const isEditWaiting = this.files.some(isForKubectlEdit) || undefined;
+    return {
+      files,
+      isEditWaiting,
+      folder: this.#where.folder,
+      active: this.active && files[kept.indexOf(this.active)]?.path,
+    };
   }
 }

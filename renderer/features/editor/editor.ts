@@ -180,8 +180,9 @@ export class Editor implements TerminalEditor {
     const { editor = 'builtin' } = await bridge.request('settings:get');
     if (editor !== 'builtin') return answer(id, editor);
     const opened = await this.open(file);
-    if (wait) opened.waitingRequest = id;
-    else await answer(id, 'done');
+    if (!wait) return answer(id, 'done');
+    opened.waitingRequest = id;
+    (await this.workspace()).storeDrafts();
   }
 }
 
