@@ -51,6 +51,8 @@ export class JourneyState {
   /** Why the last Step found no hop, or why the journey could not be read. */
   message = $state('');
   isLoaded = false;
+  /** Its workspace was left. The host now answers for another, and the derived values no longer follow. */
+  isLeft = false;
   readonly #bridge: Bridge;
   readonly #stage: StageState;
   readonly #taught: () => Taught;
@@ -144,8 +146,13 @@ export class JourneyState {
 
   /** Follows the host until the returned function is called. */
   connect(): () => void {
+    this.isLeft = false;
     void this.refresh();
-    return this.#bridge.on('journey:changed', () => void this.refresh());
+    const stop = this.#bridge.on('journey:changed', () => void this.refresh());
+    return () => {
+      this.isLeft = true;
+      stop();
+    };
   }
 
   /** Resolves when the journey is at least as new as it was at the call. */
@@ -228,7 +235,7 @@ export class JourneyState {
     this.isStepping = true;
     await this.#reporting(async () => {
       const { journey, hop, advancedMs } = await this.#bridge.request('journey:step', { id: before.id });
-      if (this.journey?.id !== before.id) return;
+      if (this.isLeft || this.journey?.id !== before.id) return;
       this.journey = journey;
       const count = before.frames.length;
       const index = journey.frames.length > count ? count : journey.frames.findLastIndex((frame) => frame.hop === hop);
@@ -242,7 +249,7 @@ export class JourneyState {
 
   async #read(): Promise<void> {
     const view = await this.#bridge.request('journey:view', { id: this.#chosen, known: this.#version });
-    if (!view) return;
+    if (!view || this.isLeft) return;
     const { commands, journey, version } = view;
     const hasNewWrite = newestWrite(commands) !== newestWrite(this.commands);
     this.call = view.call;

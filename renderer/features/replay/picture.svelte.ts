@@ -73,6 +73,7 @@ export class PictureState {
   /** A new state of the cluster is drawn once the frames that led to it have been. */
   async follow(present: ClusterSnapshot): Promise<void> {
     await this.#journeys.refresh();
+    if (this.#journeys.isLeft) return;
     this.#present = present;
     this.narrate();
   }
@@ -137,7 +138,7 @@ export class PictureState {
 
   async #playQueue(): Promise<void> {
     this.#isNarrating = true;
-    while (this.#mayHaveMore) {
+    while (this.#mayHaveMore && !this.#journeys.isLeft) {
       this.#mayHaveMore = false;
       if (await (this.#reading ? this.#tellSlowly(this.#reading) : this.#tellQuickly())) this.#mayHaveMore = true;
     }
@@ -165,7 +166,7 @@ export class PictureState {
   /** As `#tellQuickly`, with time to read. */
   async #tellSlowly(reading: Reading): Promise<boolean> {
     if (!reading.hasBegun) await this.#dwell(SETTLE_MS);
-    if (reading !== this.#reading) return true;
+    if (reading !== this.#reading || this.#journeys.isLeft) return true;
     const { frames, stops, beats } = this.#journeys;
     const index = this.#queuesHops ? reading.nextFrame(stops.filter((stop) => !frames[stop]?.ghost)) : undefined;
     const beat = this.#queuesHops ? undefined : reading.nextBeat(beats);

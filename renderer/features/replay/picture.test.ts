@@ -109,7 +109,7 @@ async function chainStep() {
     await vi.advanceTimersByTimeAsync(ms);
     return pictures.shown.isSlowed ? pictures.shown.beat?.id : 'live';
   };
-  return { pictures, happen, slowedAfter };
+  return { journeys, pictures, happen, slowedAfter };
 }
 
 test('a chain of causes is told in its order at reading pace, the first time only', async () => {
@@ -119,6 +119,16 @@ test('a chain of causes is told in its order at reading pace, the first time onl
   for (const told of [1, 2, 3, 'live']) expect(await slowedAfter(readingTime('beat 1'))).toBe(told);
   happen(3, 1, 2, 3);
   expect(await slowedAfter(1_000)).toBe('live');
+});
+
+test('a chain ends when its workspace is left, whose revisions the next cluster does not have', async () => {
+  const { journeys, happen, slowedAfter } = await chainStep();
+  const leave = journeys.connect();
+  await slowedAfter(100);
+  happen(2, 1, 2, 3);
+  expect(await slowedAfter(readingTime('beat 1'))).toBe(1);
+  leave();
+  expect(await slowedAfter(readingTime('beat 1'))).toBe('live');
 });
 
 test('catching up shows the present at once', async () => {
