@@ -1,5 +1,5 @@
 import type { RunningContainer } from '../contracts/explain/inside.ts';
-import type { KubeObject } from '../contracts/k8s/index.ts';
+import type { KubeObject, Pod, Stored } from '../contracts/k8s/index.ts';
 import type { CheckSpecs } from '../contracts/lab/index.ts';
 import type { SettingsByComponent } from './component-settings.ts';
 
@@ -63,6 +63,12 @@ export interface ContainerInputs {
   readonly readFile?: ((path: string) => string | undefined) | undefined;
 }
 
+export interface LoggedLine {
+  /** On the cluster's clock. */
+  readonly at: number;
+  readonly bytes: Uint8Array;
+}
+
 export interface ObjectVersion {
   /** On the cluster's clock. */
   readonly at: number;
@@ -78,6 +84,8 @@ export interface DiagnosticsCapability {
   resolve(name: string, from: { node?: string; pod?: string }): Promise<string | undefined>;
   /** One for each run of a Pod's container that its node still has. */
   containerActivity(podUid: string, container: string): readonly ContainerActivity[];
+  /** What `kubectl logs` would print. Undefined: the Pod's kubelet would not serve it. */
+  containerLog?(pod: Stored<Pod>, container: string, previous: boolean): readonly LoggedLine[] | undefined;
   /** The CoreDNS of this Pod has not listed the Services since it started. @param pod `namespace/name` */
   isDnsUnsynced(pod: string): boolean;
   /** Present while etcd's alarm NOSPACE is on. */

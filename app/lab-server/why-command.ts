@@ -37,7 +37,8 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
   if (positionals.length === 0) {
     const architecture = explanations.cluster.capability('architecture')?.current;
     if (architecture?.outage) throw new OrreryError('no-api', architecture.outage);
-    const { problems, inProgress } = await why.problemsWithLogs(namespace);
+    const list = await why.problemsWithLogs(namespace);
+    const { problems, inProgress } = list;
     const context = why.lastKnown();
     // Orrery's own watches may outlast the load balancer or etcd.
     const down = apiDown(context);
@@ -57,7 +58,7 @@ async function explain(args: readonly string[], { explanations, gate }: LabConte
     explanations.objects.requireWatched('Pod', namespace);
     const onlyNamespace = explanations.objects.onlyNamespaceOf('Pod');
     // Looking for warnings examines every Pod again, and the text has them only when there is no problem.
-    const warned = values.json || problems.length === 0 ? await why.warned(namespace) : [];
+    const warned = values.json || problems.length === 0 ? list.warned() : [];
     const warnings = warned.map(({ object, summary }) => ({ object, summary }));
     if (values.json) return JSON.stringify({ problems, warnings, onlyNamespace });
     // A provider's component has no object that could be listed.

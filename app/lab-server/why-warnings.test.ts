@@ -1,7 +1,6 @@
 // Green means that Orrery has nothing to warn of. Each case has its own namespace of one cluster.
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { setDisposableTracker } from '../base/lifecycle/index.ts';
-import { listFlags } from '../explain/why/flags.ts';
 import { toneOf } from '../shared/diagnosis-tone.ts';
 import { DELIVERY, deployment, manifest, script, service, TestLab, type Manifest } from './testing.ts';
 
@@ -79,7 +78,7 @@ const said = (namespace: string, target: string): ReturnType<typeof expect.poll<
   expect.poll(() => answer(namespace, target), DELIVERY);
 
 async function flagsIn(...namespaces: (string | undefined)[]): Promise<string[]> {
-  const flags = listFlags(await lab.context.explanations.why.withRecentLogs());
+  const flags = await lab.context.explanations.why.flags();
   return flags.flatMap(({ object, tone }) => (namespaces.includes(object.namespace) ? `${object.kind} ${tone}` : []));
 }
 
@@ -131,7 +130,7 @@ it('has the warnings in JSON also beside problems', async () => {
 it('warns of nothing that comes with the cluster', async () => {
   const namespaces = [undefined, 'default', 'kube-system', 'kube-public', 'orrery-gateway', 'local-path-storage'];
   expect(await flagsIn(...namespaces)).toEqual([]);
-  const warned = await lab.context.explanations.why.warned();
+  const warned = (await lab.context.explanations.why.problemsWithLogs()).warned();
   expect(warned.filter(({ object }) => namespaces.includes(object.namespace))).toEqual([]);
 });
 

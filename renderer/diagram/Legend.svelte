@@ -8,6 +8,7 @@
   const STATES: readonly [Health, string][] = [
     ['ready', 'Ready'],
     ['waiting', 'Not ready yet'],
+    ['warning', 'Has a warning'],
     ['failed', 'Failing'],
     ['done', 'Completed'],
     ['terminating', 'Terminating'],
@@ -32,7 +33,6 @@
 <h2>{title}</h2>
 <ul>
   {#each STATES as [health, text] (health)}<li><HealthIcon {health} />{text}</li>{/each}
-  <li><HealthIcon health="waiting" hasWarning />Has a warning</li>
 </ul>
 {#snippet lines(entries: string[][])}
   <ul>

@@ -3,9 +3,9 @@ import { byPlaceOnNode, type DrawnPod, type OwnerColors } from '../../app/shared
 
 const KEY = 'workload-colors';
 const MAX_SAVED = 400;
-/** Olive, violet and brown are closest to other colours, so they come last. */
+/** Navy, violet and slate are closest to other colours, so they come last. */
 const COLORS = [0, 2, 1, 4, 3, 5];
-/** Blue and teal are too alike for the two sides of a rollout, so one side is magenta. */
+/** Blue and cyan are too alike for the two sides of a rollout, so one side is magenta. */
 const CONTRAST = 1;
 /** A new version avoids the colours of this many before it: a replay or the Traffic strip may still show them. */
 const RECENT_VERSIONS = 2;

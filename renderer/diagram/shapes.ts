@@ -16,7 +16,8 @@ export const HEPTAGON = `${roundedPath([base, ...corners, base], 6).replaceAll(/
 export const MARKS: Readonly<Record<string, string>> = {
   ready: 'M30 52l14 14l26 -30',
   done: 'M30 52l14 14l26 -30',
-  waiting: 'M50 27v26M50 72v1',
+  waiting: 'M50 28V52l16 10',
+  warning: 'M50 27v26M50 72v1',
   failed: 'M34 34l32 32m0 -32l-32 32',
 };
 

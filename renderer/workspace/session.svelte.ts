@@ -47,6 +47,8 @@ export class WorkspaceSession {
   readonly shownCluster: ClusterSnapshot = $derived.by(() => filterCluster(this.cluster, this.stage.step.heldBack));
   /** `namespace/name` of the Pods that run a stand-in. */
   standIns = $state.raw<readonly string[]>([]);
+  /** Counts the changes of objects' tones. Whatever shows tones asks again at each, so the views change together. */
+  toneChanges = $state(0);
   time = $state.raw(UNKNOWN_TIME);
   chapter = $state.raw<ChapterView>();
   task = $state.raw<TaskView>();
@@ -139,6 +141,7 @@ export class WorkspaceSession {
       onSnapshot(bridge, (snapshot) => (this.cluster = snapshot)),
       // The start of a cluster is listed but not animated: it is thousands of events while the machine is busiest.
       bridge.on('trace:events', (events) => this.trace.append(events, this.cluster.state === 'starting')),
+      bridge.on('why:tones-changed', () => this.toneChanges++),
       bridge.on('stand-ins:changed', (pods) => (this.standIns = pods)),
       bridge.on('rehearsal:changed', (view) => this.rehearsal.receive(view)),
       bridge.on('trace:events', (events) => this.rehearsal.noteEvents(events)),

@@ -26,13 +26,23 @@ export interface DiagnosisNote {
 /** How an object is shown: green, amber, grey or red. */
 export type DiagnosisTone = 'good' | 'warning' | 'waiting' | 'bad';
 
-/** An object that is shown amber or red, with its warnings or its symptom. */
+/** The tone of an object whose own status does not show it, with its warnings or its symptom. */
 export interface Flag {
   readonly object: ObjectRef;
-  readonly tone: Extract<DiagnosisTone, 'warning' | 'bad'>;
-  /** `2 warnings` */
+  readonly tone: Exclude<DiagnosisTone, 'good'>;
+  /** `request failed` */
   readonly brief: string;
   readonly summary: string;
+  /** The root cause, if the title bar counts the object. */
+  readonly cause?: string;
+}
+
+/** What all views show of a cluster's health, from one investigation. */
+export interface Tones {
+  readonly flags: readonly Flag[];
+  /** What the title bar counts. A workload stands for its Pods, and for the Services and routes in front of them. */
+  readonly problems: readonly Problem[];
+  readonly marks: readonly FaultMark[];
 }
 
 /** The answer to "Why?". */
@@ -69,7 +79,7 @@ export interface Problem {
 /** `hint`: asking counts as a hint, as in a drill. `off`: as in an exam. */
 export type WhyMode = 'on' | 'hint' | 'off';
 
-/** A fault that an object's own status does not show. It names a cause, so it rests on evidence. */
+/** Words for a fault that an object's own status does not show. They name a cause, and change no colour. */
 export interface FaultMark {
   readonly object: ObjectRef;
   /** For its place on the map, the longest first. */
@@ -77,6 +87,4 @@ export interface FaultMark {
   readonly summary: string;
   /** Its cause has changed, and it waits for the next try. It is told under the map, and not drawn. */
   readonly isPast?: boolean;
-  /** It only repeats a {@link Flag}. It yields to what else the map says of the object, and is not told under the map. */
-  readonly tone?: Flag['tone'];
 }

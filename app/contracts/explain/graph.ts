@@ -23,7 +23,7 @@ export interface GraphNode extends ObjectDescription {
   readonly isolation?: readonly ('ingress' | 'egress')[] | undefined;
   /** The root cause of its failure, as Why states it. */
   readonly cause?: string | undefined;
-  /** Why's warnings, if they alone make it amber. */
+  /** The sentences of its warnings. */
   readonly warning?: string | undefined;
   /** Set when this is no object (a missing target, a user): the object that refers to it. */
   readonly referrer?: ObjectRef;

@@ -1,5 +1,8 @@
-/** How the views mark an object. `none`: it has no state, like a ConfigMap. `idle`: scaled to zero or suspended. */
-export type Health = 'ready' | 'waiting' | 'failed' | 'done' | 'terminating' | 'idle' | 'none';
+/**
+ * How the views mark an object. `none`: it has no state, like a ConfigMap. `idle`: scaled to zero or suspended.
+ * `waiting` is grey. Only `warning` is amber, and no status says it: it comes from a flag.
+ */
+export type Health = 'ready' | 'waiting' | 'warning' | 'failed' | 'done' | 'terminating' | 'idle' | 'none';
 
 export interface ObjectStatus {
   readonly health: Health;

@@ -225,6 +225,8 @@ export interface Pushes
   'traffic:requested': undefined;
   /** At once, and only the first time that a command has this effect. */
   'command:effect': CommandEffect;
+  /** An object's tone has changed, so whoever shows tones asks again. */
+  'why:tones-changed': undefined;
   'rehearsal:changed': RehearsalView;
   'settings:changed': Settings;
   'app:screen-reader': boolean;

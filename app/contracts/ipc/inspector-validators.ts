@@ -18,6 +18,7 @@ export const inspectorValidators: Readonly<Record<keyof InspectorRequests, z.Zod
   'object:history': z.strictObject({ object, reveal: z.boolean(), withStatus: z.boolean() }),
   'why:ask': z.strictObject({ object, acceptHint: z.boolean() }),
   'why:marks': z.undefined(),
+  'why:flags': z.undefined(),
   'why:problems': z.undefined(),
   'request:sources': z.strictObject({ object }),
   'request:follow': z.strictObject({ url: z.string().max(2_000), from: name.optional() }),

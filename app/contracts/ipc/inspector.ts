@@ -1,4 +1,4 @@
-import type { Diagnosis, FaultMark, Problem, WhyMode } from '../explain/diagnosis.ts';
+import type { Diagnosis, FaultMark, Flag, Problem, WhyMode } from '../explain/diagnosis.ts';
 import type { NodeInside, NodePart } from '../explain/inside-node.ts';
 import type { ControlPlaneInside, PodInside } from '../explain/inside.ts';
 import type { LogQuery, ObjectEvent, ObjectRevision, ObjectSummary, RelatedGroup } from '../explain/object-details.ts';
@@ -37,8 +37,9 @@ export interface InspectorRequests {
   ];
   /** Empty in drills and exams, where finding the unhealthy object is part of the task. */
   'why:problems': [void, readonly Problem[]];
-  /** Empty in drills and exams too. */
+  /** Empty in drills and exams too, as are the flags. */
   'why:marks': [void, readonly FaultMark[]];
+  'why:flags': [void, readonly Flag[]];
   /** Where a request to this object can start. The first is the default. */
   'request:sources': [ObjectQuery, readonly string[]];
   'request:follow': [{ readonly url: string; readonly from?: string }, RequestPath];

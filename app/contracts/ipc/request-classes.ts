@@ -186,6 +186,7 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'why:ask': ({ acceptHint }) => (acceptHint ? 'diagnosis' : 'insight'),
   // Empty unless a diagnosis is free, because the window polls it.
   'why:marks': 'insight',
+  'why:flags': 'insight',
   'why:problems': 'insight',
   'workspace:answer': 'tool',
   'workspace:close': 'tool',

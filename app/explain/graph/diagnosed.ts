@@ -1,4 +1,4 @@
-import type { Flag, Problem } from '../../contracts/explain/diagnosis.ts';
+import type { Flag } from '../../contracts/explain/diagnosis.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { Ingress, Service } from '../../contracts/k8s/index.ts';
 import { refOf } from '../objects/object-source.ts';
@@ -6,28 +6,13 @@ import { GATEWAY_GROUP, ingressBackends, routeBackends, type GatewayRoute } from
 import { policyBlocksEveryone } from '../why/causes/network-policies.ts';
 import { operatorsOf } from '../why/causes/operators.ts';
 import { routeBackendProblem } from '../why/causes/routes.ts';
-import { awaitsNextTry, rootOf } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
-import { listProblems } from '../why/problems.ts';
-import { plainText } from '../why/why.ts';
 
 /** What Why knows and an object's own status does not say. */
 export interface Diagnosed {
-  /** As the title bar counts them. */
-  readonly problems: readonly (Omit<Problem, 'cause'> & { readonly cause?: string })[];
-  /** Every object that Why shows amber or red, also one that the title bar does not count. */
-  readonly flags?: readonly Flag[];
+  readonly flags: readonly Flag[];
   /** Traffic that NetworkPolicies stop. Without `to`: to all of a Service's Pods. */
   readonly blocked: readonly { readonly from: ObjectRef; readonly to?: ObjectRef }[];
-}
-
-export function problemsWithCauses(context: Investigation): Diagnosed['problems'] {
-  return listProblems(context).map(([object, finding]) => ({
-    object: refOf(object),
-    summary: plainText(finding.summary),
-    cause: plainText(rootOf(finding).summary),
-    isWaiting: awaitsNextTry(finding) || undefined,
-  }));
 }
 
 export function blockedTraffic(context: Investigation): Diagnosed['blocked'] {

@@ -203,8 +203,10 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
     { namespace: undefined },
   );
   const diagnosed = {
-    problems: [ingress(80), node].map((object) => ({
+    flags: [ingress(80), node].map((object) => ({
       object: refOf(object),
+      tone: 'bad' as const,
+      brief: 'has a fault',
       summary: 'It is broken.',
       cause: 'A fault.',
     })),
@@ -219,7 +221,7 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
   expect(edges).toEqual(['in routes svc: blocked', 'svc routes p: blocked']);
   expect(
     nodes.filter(({ cause }) => cause).map(({ ref, health, status }) => `${ref.name} ${health}: ${status}`),
-  ).toEqual(['in waiting: has no address', 'worker-1 failed: It is broken.']);
+  ).toEqual(['in failed: has no address', 'worker-1 failed: It is broken.']);
   expect(nodes.find(({ ref }) => ref.kind === 'Pod')?.isolation).toEqual(['ingress', 'egress']);
   expect(nodes.find(({ ref }) => ref.name === 'deny')?.rules).toEqual([
     'selects all Pods here',
@@ -241,10 +243,14 @@ test('draws the cluster-scoped objects that have a card on the map', () => {
 
 test('a warning makes an object amber, and a fault that only Why sees makes it red', () => {
   const settings = make('ConfigMap', 'settings');
-  const flag = { object: refOf(settings), brief: '1 warning', summary: 'Flux undid a change.' };
+  const flag = { object: refOf(settings), brief: 'Flux undid an edit', summary: 'Flux undid a change.' };
   const drawn = (tone: 'warning' | 'bad') =>
-    graphOf([settings], undefined, '', { problems: [], blocked: [], flags: [{ ...flag, tone }] }).nodes[0];
-  expect(drawn('warning')).toMatchObject({ health: 'waiting', briefStatus: '1 warning', warning: flag.summary });
+    graphOf([settings], undefined, '', { blocked: [], flags: [{ ...flag, tone }] }).nodes[0];
+  expect(drawn('warning')).toMatchObject({
+    health: 'warning',
+    briefStatus: 'Flux undid an edit',
+    warning: flag.summary,
+  });
   expect(drawn('bad')).toMatchObject({ health: 'failed', status: flag.summary });
 });
 
@@ -252,9 +258,9 @@ test('an object that waits keeps its words, and turns red once Why has found a f
   const waiting = make('Deployment.apps', 'web', { spec: { replicas: 1, template: {} }, status: {} });
   const drawn = (...tones: ('warning' | 'bad')[]) => {
     const flags = tones.map((tone) => ({ object: refOf(waiting), tone, brief: 'brief', summary: 'No such image.' }));
-    return graphOf([waiting], undefined, '', { problems: [], blocked: [], flags }).nodes[0];
+    return graphOf([waiting], undefined, '', { blocked: [], flags }).nodes[0];
   };
   expect(drawn()).toMatchObject({ health: 'waiting' });
-  expect(drawn('warning')).toEqual(drawn());
+  expect(drawn('warning')).toMatchObject({ health: 'warning', status: `brief · ${drawn()!.status}` });
   expect(drawn('bad')).toEqual({ ...drawn(), health: 'failed' });
 });

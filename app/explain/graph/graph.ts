@@ -6,6 +6,7 @@ import type { Flag } from '../../contracts/explain/diagnosis.ts';
 import type { GraphEdge, GraphNode, ObjectGraph } from '../../contracts/explain/graph.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { Scope } from '../../contracts/explain/scope.ts';
+import { briefOf, shownHealth } from '../../shared/flagged.ts';
 import { isInScope } from '../../shared/namespaces.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
 import { refOf, type ObjectSource } from '../objects/object-source.ts';
@@ -25,7 +26,7 @@ const collator = new Intl.Collator('en', { numeric: true });
  * 1. Both ends of every edge are nodes. A dangling reference ends at a placeholder that gives the reason.
  * 2. An object is reported missing only if its kind could be listed, and is red only beside an object in trouble.
  * 3. No Secret's value is part of the graph.
- * 4. Each object in `diagnosed.problems` is drawn as waiting or failed, unless the scope is another namespace.
+ * 4. Each object that the title bar counts is drawn, unless the scope is another namespace.
  */
 export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagnosed): ObjectGraph {
   const objects = source
@@ -64,16 +65,10 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
       });
     }
   }
-  for (const { object: ref, summary, cause, isWaiting } of diagnosed?.problems ?? []) {
-    const object = source.get(ref);
-    const node = nodes.get(idOf(ref)) ?? (object && !scope.namespace ? objectNode(object, source, members) : undefined);
-    // A description that admits the trouble keeps the words that it has on the map.
-    if (node)
-      nodes.set(node.id, {
-        ...node,
-        ...(!isInTrouble(node) && { health: isWaiting ? 'waiting' : 'failed', status: summary }),
-        cause,
-      });
+  for (const flag of diagnosed?.flags ?? []) {
+    const counted = flag.cause && !scope.namespace ? source.get(flag.object) : undefined;
+    const node = nodes.get(idOf(flag.object)) ?? (counted && objectNode(counted, source, members));
+    if (node) nodes.set(node.id, flagged(node, flag));
   }
   for (const [key, edge] of edges) {
     const ends = [nodes.get(edge.from)!, nodes.get(edge.to)!];
@@ -81,10 +76,6 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
     if (!missing || !ends.some((end) => end !== missing && isInTrouble(end))) continue;
     nodes.set(missing.id, { ...missing, health: 'failed' });
     edges.set(key, { ...edge, state: 'broken' });
-  }
-  for (const flag of diagnosed?.flags ?? []) {
-    const node = nodes.get(idOf(flag.object));
-    if (node && node.health !== 'terminating') nodes.set(node.id, flagged(node, flag));
   }
   const used = new Set([...nodes.values()].map(({ ref }) => ref.namespace));
   const emptyNamespaces = source
@@ -96,11 +87,13 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
 
 const isInTrouble = ({ health }: GraphNode): boolean => health === 'failed' || health === 'waiting';
 
-function flagged(node: GraphNode, { tone, brief, summary }: Flag): GraphNode {
-  if (isInTrouble(node)) return tone === 'bad' ? { ...node, health: 'failed' } : node;
-  if (tone === 'bad') return { ...node, health: 'failed', status: summary, briefStatus: brief };
-  const status = [node.status, brief].filter(Boolean).join(' · ');
-  return { ...node, health: 'waiting', status, briefStatus: brief, warning: summary };
+function flagged(node: GraphNode, flag: Flag): GraphNode {
+  const { tone, summary, cause } = flag;
+  const shown = { ...node, health: shownHealth(node.health, flag), cause };
+  const briefStatus = briefOf(node.health, flag);
+  if (!briefStatus) return shown;
+  if (tone !== 'warning') return { ...shown, status: summary, briefStatus };
+  return { ...shown, status: [briefStatus, node.status].filter(Boolean).join(' · '), briefStatus, warning: summary };
 }
 
 export function idOf(ref: ObjectRef): string {

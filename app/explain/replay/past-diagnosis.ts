@@ -1,7 +1,9 @@
 import type { Cluster } from '../../cluster/cluster.ts';
-import { blockedTraffic, problemsWithCauses, type Diagnosed } from '../graph/diagnosed.ts';
+import { blockedTraffic, type Diagnosed } from '../graph/diagnosed.ts';
 import { ANALYZERS } from '../why/analyzers/index.ts';
+import { problemFlag } from '../why/flags.ts';
 import { Investigation } from '../why/investigation.ts';
+import { listProblems } from '../why/problems.ts';
 import type { PastObjects } from './past-objects.ts';
 
 /** What was wrong at an earlier revision, judged by its objects alone: logs, sockets and switches tell of the present. */
@@ -12,7 +14,7 @@ export function diagnosePast(objects: PastObjects, provider: Cluster['provider']
     analyzers: ANALYZERS,
     now: lastWrite(objects),
   });
-  return { problems: problemsWithCauses(context), blocked: blockedTraffic(context) };
+  return { flags: listProblems(context).map(problemFlag), blocked: blockedTraffic(context) };
 }
 
 /** A revision of a real cluster has no time of its own. */

@@ -1,14 +1,16 @@
-// The objects that are shown amber or red.
+// Decides each object's tone. A view shows an object's own status, unless there is a flag for it.
+import { describeObject } from '../../cluster/descriptions/index.ts';
+import { Members } from '../../cluster/descriptions/members.ts';
 import type { DiagnosisNote, Flag } from '../../contracts/explain/diagnosis.ts';
 import type { KubeObject, Stored } from '../../contracts/k8s/index.ts';
-import { isAlarming, isWarning, toneOf } from '../../shared/diagnosis-tone.ts';
+import { isWarning } from '../../shared/diagnosis-tone.ts';
 import { isShown } from '../graph/visibility.ts';
 import { refOf } from '../objects/object-source.ts';
 import { faultBehind } from './causes/backend-faults.ts';
-import { rootOf, type Finding } from './finding.ts';
+import { awaitsNextTry, chainOf, rootOf, type Finding } from './finding.ts';
 import type { Investigation } from './investigation.ts';
 import { notesOn } from './notes.ts';
-import { counted, plainText, toldAsOne } from './words.ts';
+import { plainText, toldAsOne } from './words.ts';
 
 /** Of the cluster's own objects, only these are worth the time of every poll. */
 const SYSTEM_KINDS = ['Pod', 'ReplicaSet', 'Deployment', 'DaemonSet', 'StatefulSet', 'Service'];
@@ -22,21 +24,60 @@ export function faultOf(object: Stored<KubeObject>, context: Investigation): Fin
 export const verdictOf = (finding: Finding): 'broken' | 'waiting' | 'unknown' => rootOf(finding).state ?? 'broken';
 
 export function warningFlag(object: KubeObject, warnings: readonly DiagnosisNote[]): Flag {
-  const brief = warnings[0]?.caption ?? counted(warnings.length, 'warning');
+  const first = warnings[0]?.caption ?? 'has a warning';
+  const brief = warnings.length > 1 ? `${first} +${warnings.length - 1}` : first;
   return { object: refOf(object), tone: 'warning', brief, summary: toldAsOne(warnings) };
 }
 
-/** @param isWanted whether to flag an object for this fault */
-export function listFlags(context: Investigation, isWanted: (fault: Finding) => boolean = () => true): Flag[] {
-  const shown = context.objects.all().filter((one) => isShown(one, { showSystem: SYSTEM_KINDS.includes(one.kind) }));
-  return shown.flatMap((object): Flag[] => {
-    const fault = faultOf(object, context);
-    const notes = fault ? [] : notesOn(object, context);
-    const tone = toneOf({ verdict: fault ? verdictOf(fault) : 'healthy', notes });
-    if (!isAlarming(tone)) return [];
-    if (!fault) return [warningFlag(object, notes.filter(isWarning))];
-    return isWanted(fault)
-      ? [{ object: refOf(object), tone, brief: 'has a fault', summary: plainText(fault.summary) }]
-      : [];
-  });
+function faultFlag(object: KubeObject, fault: Finding): Flag {
+  // The caption of a cause further down, such as another Service's, would seem to be about this object.
+  const chain = chainOf(fault);
+  const isOwn = ({ object: about }: Finding): boolean =>
+    about?.kind === object.kind && about?.name === object.metadata.name;
+  const caption = chain.find((one) => one.caption && (isOwn(one) || one.object?.kind === 'Pod'))?.caption;
+  const isWaiting = verdictOf(fault) === 'waiting';
+  return {
+    object: refOf(object),
+    tone: isWaiting ? 'waiting' : 'bad',
+    brief: isWaiting ? 'waits for the next try' : (caption ?? 'has a fault'),
+    summary: plainText(fault.summary),
+  };
+}
+
+/** The flag of an object that the title bar counts. */
+export const problemFlag = ([object, fault]: readonly [KubeObject, Finding]): Flag => ({
+  ...faultFlag(object, fault),
+  cause: plainText(rootOf(fault).summary),
+});
+
+const membersOf = ({ objects }: Investigation): Members => new Members(objects);
+
+/** Ordinary progress needs no flag: the status shows it, and sooner than a poll could. */
+function contradictsStatus(object: Stored<KubeObject>, progress: Finding, context: Investigation): boolean {
+  const { health } = describeObject(object, context.index(membersOf));
+  return health === 'failed' || (health === 'ready' && awaitsNextTry(progress));
+}
+
+function flagOf(object: Stored<KubeObject>, context: Investigation): Flag | undefined {
+  const fault = faultOf(object, context);
+  if (!fault) {
+    const warnings = notesOn(object, context).filter(isWarning);
+    return warnings.length > 0 ? warningFlag(object, warnings) : undefined;
+  }
+  const isShownAlready = verdictOf(fault) === 'waiting' && !contradictsStatus(object, fault, context);
+  return isShownAlready ? undefined : faultFlag(object, fault);
+}
+
+/** The objects that a view can draw. */
+export const shownObjects = ({ objects }: Investigation): Stored<KubeObject>[] =>
+  objects.all().filter((one) => isShown(one, { showSystem: SYSTEM_KINDS.includes(one.kind) }));
+
+/** @param problems what the title bar counts, which is flagged also where no view would draw it otherwise */
+export function listFlags(
+  context: Investigation,
+  problems: readonly (readonly [Stored<KubeObject>, Finding])[],
+): Flag[] {
+  const counted = new Set(problems.map(([{ metadata }]) => metadata.uid));
+  const others = context.index(shownObjects).filter(({ metadata }) => !counted.has(metadata.uid));
+  return [...problems.map(problemFlag), ...others.flatMap((object) => flagOf(object, context) ?? [])];
 }

@@ -30,6 +30,8 @@ export interface InvestigationOptions {
   readonly log?: (query: LogQuery) => LogTail | undefined;
   /** Absent: nothing is read. */
   readonly lookUp?: LookUp | undefined;
+  /** The window asks again and again. By default, whatever has no `lookUp` is polled. */
+  readonly isPolled?: boolean;
   /** For `lookUp`: an object of a kind that is not watched. */
   readonly read?: (ref: ObjectRef) => Promise<KubeObject | undefined>;
   /** Oldest first. */
@@ -77,7 +79,7 @@ export class Investigation extends ObjectIndex {
     this.cluster = cluster;
     this.logIfRead = log;
     this.lookUp = lookUp ?? (() => undefined);
-    this.isPolled = !lookUp;
+    this.isPolled = options.isPolled ?? !lookUp;
     this.read = read ?? (() => Promise.resolve(undefined));
     const known = new Map<KubeObject, readonly ObjectVersion[]>();
     this.versions = (object) => known.get(object) ?? known.set(object, versions(object)).get(object)!;

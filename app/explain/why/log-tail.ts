@@ -17,12 +17,17 @@ export const logLinesOf = (text: string): string[] =>
 
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]{8}\.\d{9}\S+ /;
 
-/** @param text a log that was read with timestamps */
-export function timedTailOf(text: string): LogTail {
-  const entries = text.split('\n').flatMap((stamped) => {
-    const [stamp = ''] = TIMESTAMP.exec(stamped) ?? [];
-    return logLinesOf(stamped.slice(stamp.length)).map((line) => ({ line, at: Date.parse(stamp.trim()) }));
-  });
+export function timedTail(written: readonly { readonly at: number; readonly text: string }[]): LogTail {
+  const entries = written.flatMap(({ at, text }) => logLinesOf(text.replace(/\n$/, '')).map((line) => ({ line, at })));
   const lines = entries.map(({ line }) => line);
   return Object.assign(lines, { times: entries.map(({ at }) => at) });
 }
+
+/** @param text a log that was read with timestamps */
+export const timedTailOf = (text: string): LogTail =>
+  timedTail(
+    text.split('\n').map((stamped) => {
+      const [stamp = ''] = TIMESTAMP.exec(stamped) ?? [];
+      return { at: Date.parse(stamp.trim()), text: stamped.slice(stamp.length) };
+    }),
+  );

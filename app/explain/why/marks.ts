@@ -1,4 +1,4 @@
-// The faults that the map would otherwise draw as healthy, or as merely not ready.
+// The causes that the map names at an object, and under the picture.
 import type { FaultMark } from '../../contracts/explain/diagnosis.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { ContainerStatus, CoreV1Event, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
@@ -7,8 +7,7 @@ import { refOf } from '../objects/object-source.ts';
 import { isFinished, isReady } from '../objects/pods.ts';
 import { componentDown } from './causes/components.ts';
 import { wrongTargetPort } from './causes/ports.ts';
-import { chainOf, involvesMachine } from './finding.ts';
-import { listFlags } from './flags.ts';
+import { chainOf } from './finding.ts';
 import type { Investigation } from './investigation.ts';
 import { named } from './words.ts';
 
@@ -27,12 +26,6 @@ export function faultMarks(context: Investigation): FaultMark[] {
     ...objects.list<Service>('Service').flatMap((service) => portMarks(service, context)),
     ...nextTry(context),
   ];
-}
-
-/** What Why shows amber or red. The map draws a failing component or node itself, and not again at all that depends on it. */
-export function flagMarks(context: Investigation): FaultMark[] {
-  const flags = listFlags(context, (fault) => !involvesMachine(fault));
-  return flags.map(({ object, tone, brief, summary }) => ({ object, tone, wordings: [brief], summary }));
 }
 
 /** After a repair, the line under the map says what the cluster waits for. */

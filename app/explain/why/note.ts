@@ -1,5 +1,6 @@
 import type { DiagnosisNote } from '../../contracts/explain/diagnosis.ts';
 import type { KubeObject, Pod, Stored } from '../../contracts/k8s/index.ts';
+import { isWarning } from '../../shared/diagnosis-tone.ts';
 import { groupBy } from '../../shared/diagram/group-by.ts';
 import { about, captionOf, chainOf, type Finding } from './finding.ts';
 import { plainText, toldAsOne } from './words.ts';
@@ -28,17 +29,20 @@ export const limit = (summary: string | undefined): DiagnosisNote[] =>
 export const info = (summary: string | undefined): DiagnosisNote[] =>
   summary ? [{ level: 'info', summary: plainText(summary) }] : [];
 
-/** Replicas share their mistakes, so the first that has notes speaks for those of its owner. */
+/** Replicas share their mistakes, so one speaks for those of its owner: the first with a warning, or else with a note. */
 export function onceForReplicas(
   pods: readonly Stored<Pod>[],
   notesOfPod: (pod: Stored<Pod>) => DiagnosisNote[],
 ): DiagnosisNote[] {
+  if (pods.length === 1) return notesOfPod(pods[0]!);
   const families = groupBy(pods, ({ metadata }) => metadata.ownerReferences?.[0]?.uid ?? metadata.uid);
   return [...families.values()].flatMap((replicas) => {
+    let harmless: DiagnosisNote[] = [];
     for (const pod of replicas) {
       const notes = notesOfPod(pod);
-      if (notes.length > 0) return notes;
+      if (notes.some(isWarning)) return notes;
+      if (harmless.length === 0) harmless = notes;
     }
-    return [];
+    return harmless;
   });
 }

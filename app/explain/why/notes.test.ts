@@ -110,7 +110,7 @@ describe('zero replicas', () => {
   test('leave a Service without endpoints, which is only a note', async () => {
     const objects = [...atZero(), serviceOf()];
     expect(await listed(objects)).toEqual([]);
-    expect(await whyOver([...objects, ...KNOWN_KINDS], CONTEXT).warned()).toMatchObject([
+    expect((await whyOver([...objects, ...KNOWN_KINDS], CONTEXT).problemsWithLogs()).warned()).toMatchObject([
       { object: { kind: 'Service' } },
     ]);
   });
@@ -158,7 +158,9 @@ describe('a named targetPort that a selected Pod lacks', () => {
 
 describe('the list of notes', () => {
   const noted = async (objects: KubeObject[], provider: 'context' | 'kind' = 'context'): Promise<string[]> =>
-    (await whyOver([...objects, ...KNOWN_KINDS], { provider }).warned()).map(({ object }) => object.kind);
+    (await whyOver([...objects, ...KNOWN_KINDS], { provider }).problemsWithLogs())
+      .warned()
+      .map(({ object }) => object.kind);
 
   test('leaves out a DaemonSet that wants no Pod, and its Service', async () => {
     const spec = { template: { ...template, spec: { nodeSelector: { gpu: 'true' }, containers: [] } } };

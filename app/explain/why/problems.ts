@@ -4,8 +4,8 @@ import { WEBHOOK_KINDS } from './causes/admission.ts';
 import { balancedServers } from './causes/machines.ts';
 import { nodeDown } from './causes/node-down.ts';
 import { ROUTE_KINDS } from './causes/route-kinds.ts';
-import { awaitsNextTry, faultOnly, type Finding } from './finding.ts';
-import { warningFlag } from './flags.ts';
+import { awaitsNextTry, faultOnly, rootOf, type Finding } from './finding.ts';
+import { shownObjects, warningFlag } from './flags.ts';
 import { FLUX_KINDS } from './flux/objects.ts';
 import type { Investigation } from './investigation.ts';
 import { ownWarningsOf } from './notes.ts';
@@ -38,7 +38,7 @@ const LISTED_KINDS = [
 /** Further kinds whose warnings are listed. */
 const WARNED_KINDS = ['NetworkPolicy', 'Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding', 'ServiceAccount'];
 
-type Listed = [Stored<KubeObject>, Finding];
+export type Listed = [Stored<KubeObject>, Finding];
 
 /** A change is no repair, so the object stays a problem until the next try decides. */
 export const isProblem = (finding: Finding): boolean => awaitsNextTry(finding) || faultOnly(finding) !== undefined;
@@ -72,3 +72,23 @@ export function listProblems(context: Investigation, namespace?: string, isWante
     return finding && isOwn && isWanted(finding) ? [[object, finding]] : [];
   });
 }
+
+/**
+ * What the title bar counts and `lab why` lists. Besides the listed kinds, that is any other object with a fault of its own, such as a
+ * custom resource: a view draws it red.
+ */
+export function countedProblems(context: Investigation, namespace?: string): Listed[] {
+  const listed = listProblems(context, namespace);
+  const others = context.index(shownObjects).flatMap((object): Listed[] => {
+    const { kind, metadata } = object;
+    if (namespace !== undefined && metadata.namespace !== namespace) return [];
+    if (LISTED_KINDS.includes(kind) || metadata.ownerReferences?.length) return [];
+    const finding = faultOnly(context.diagnose(object));
+    return finding?.object?.kind === kind && !isCauseOf(listed, finding) ? [[object, finding]] : [];
+  });
+  return [...listed, ...others];
+}
+
+/** A ConfigMap that breaks a Deployment is red, and no second problem. */
+const isCauseOf = (problems: readonly Listed[], finding: Finding): boolean =>
+  problems.some(([, other]) => rootOf(other).summary === rootOf(finding).summary);

@@ -1,9 +1,10 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import type { Diagnosis, DiagnosisCause, Flag, Problem } from '../../contracts/explain/diagnosis.ts';
+import type { Diagnosis, DiagnosisCause, Flag, Problem, Tones } from '../../contracts/explain/diagnosis.ts';
 import type { LogQuery } from '../../contracts/explain/object-details.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { KubeObject, Pod } from '../../contracts/k8s/index.ts';
+import { isAlarming } from '../../shared/diagnosis-tone.ts';
 import { isSystemObject } from '../../shared/namespaces.ts';
 import { groupedByCause } from '../../shared/problem-groups.ts';
 import { conditionsOf } from '../objects/conditions.ts';
@@ -26,15 +27,16 @@ import { healthyDiagnosis } from './healthy.ts';
 import { Investigation } from './investigation.ts';
 import { LOG_LINES, logLinesOf, timedTailOf, type LogTail } from './log-tail.ts';
 import { LookUps, type LookUp } from './look-ups.ts';
-import { isProblem, listProblems, listWarned } from './problems.ts';
-import { RecentLogs } from './recent-logs.ts';
+import { faultMarks } from './marks.ts';
+import { countedProblems, isProblem, listProblems, listWarned } from './problems.ts';
+import { simulatedLogs } from './simulated-logs.ts';
 import { joined, plainText, toldAsOne } from './words.ts';
 import type { ComponentLog } from '../../contracts/explain/component-log.ts';
 import { componentLog, withLog } from './component-log.ts';
 
 export { plainText };
 
-/** A diagnosis reads the logs that its analyzers ask for first, then runs again. Healthy replicas are only sampled. */
+/** A diagnosis reads the logs that its analyzers ask for, then runs again. Where that takes requests, replicas are sampled. */
 const LOG_ROUNDS = 2;
 const LOGS_PER_ROUND = 4;
 const LOGS_PER_LIST = 20;
@@ -52,6 +54,8 @@ interface ProblemList {
   readonly problems: Problem[];
   /** The objects that are still starting or changing, and so have neither failed nor succeeded. */
   readonly inProgress: Problem[];
+  /** The objects without a failure that have a warning. */
+  warned(): Flag[];
 }
 
 export function clusterTime(cluster: Cluster): number {
@@ -62,12 +66,10 @@ export function clusterTime(cluster: Cluster): number {
 export class Why {
   readonly #cluster: Cluster;
   readonly #sources: WhySources;
-  readonly #recentLogs: RecentLogs;
 
   constructor(sources: WhySources) {
     this.#cluster = sources.cluster;
     this.#sources = sources;
-    this.#recentLogs = new RecentLogs(sources, () => clusterTime(sources.cluster));
   }
 
   /** @throws `not-found` */
@@ -90,15 +92,14 @@ export class Why {
         remedy: missing?.because ? plainText(missing.because.summary) : missing?.evidence?.[0],
       });
     }
-    const lookUps = new LookUps();
-    const finding = await this.examine((context) => withOlderBuild(faultOf(object, context), context), lookUps);
-    if (finding) return this.#report(finding, first);
-    // A note may come from a log too.
-    return this.#answer(
-      (context) => healthyDiagnosis(object, context),
-      () => [],
-      lookUps,
+    const { fault, healthy } = await this.#answer(
+      (context) => {
+        const fault = withOlderBuild(faultOf(object, context), context);
+        return fault ? { fault } : { healthy: healthyDiagnosis(object, context) };
+      },
+      ({ fault }) => chainOf(fault),
     );
+    return healthy ?? this.#report(fault, first);
   }
 
   /** Reads from the nodes what a question needs. On a real cluster, only they show why the control plane is down. */
@@ -139,57 +140,59 @@ export class Why {
     return logs.filter((log) => log !== undefined).reduce<readonly string[]>(withLog, commands);
   }
 
-  /** The unhealthy objects. Sends no request while the cache is current, so the window can poll it. */
-  async problems(): Promise<Problem[]> {
-    const context = await this.investigation();
-    // Bare machines have no cluster that could be down.
-    const isSetUp = !context.components.some(({ id, absence }) => id === 'kube-apiserver' && absence);
-    const outage = isSetUp && apiDown(context);
-    const node = apiServerNode(context);
-    if (!outage || !node)
-      return [...withoutNode(deletedNodes(context)), ...byCause(listProblems(context).map(problemOf))];
-    // The objects are as they were when the outage began, and their faults may have been repaired since.
-    const object = { apiVersion: 'v1', kind: 'Node', name: node };
-    return [{ object, summary: 'The current state of the objects cannot be read.', cause: causeOf(rootOf(outage)) }];
+  /**
+   * Every object's tone, and what the title bar counts. It sends no request while the cache is current, so the window
+   * can poll it, and it keeps nothing, so no question changes it. A real cluster's logs and nodes are not read.
+   */
+  async tones(): Promise<Tones> {
+    await this.#sources.objects.sync();
+    const lookUps = new LookUps();
+    const lookUp = this.#cluster.provider === 'sim' ? lookUps.get : undefined;
+    const look = (): Tones => tonesIn(this.#investigate(undefined, lookUp, true));
+    const tones = look();
+    if (lookUps.isComplete) return tones;
+    await lookUps.read();
+    return look();
+  }
+
+  async problems(): Promise<readonly Problem[]> {
+    return (await this.tones()).problems;
   }
 
   /** Every object that is amber or red. */
   async flags(): Promise<Flag[]> {
-    return listFlags(await this.withRecentLogs());
-  }
-
-  /** The objects without a failure that have a warning. */
-  async warned(namespace?: string): Promise<Flag[]> {
-    return listWarned(await this.withRecentLogs(), namespace);
-  }
-
-  /** Sends no request while the cache is current, and still knows the logs behind the latest answers. */
-  withRecentLogs(): Promise<Investigation> {
-    return this.investigation(this.#recentLogs.get);
+    return (await this.tones()).flags.filter(({ tone }) => isAlarming(tone));
   }
 
   /** Also finds what shows only in logs, by reading those of one Pod of each workload. */
   async problemsWithLogs(namespace?: string): Promise<ProblemList> {
     const lookUps = new LookUps();
     const samples = new Map<string, LogQuery>();
+    const logs = new Map<string, LogTail | undefined>();
+    const simulated = simulatedLogs(this.#cluster, this.#sources.objects);
     const first = await this.investigation((query) => {
+      const lines = simulated(query);
+      if (lines) return lines;
       const pod = this.#sources.objects.get<Pod>(query.pod);
-      const key = `${pod?.metadata.ownerReferences?.[0]?.uid ?? pod?.metadata.uid}/${query.container}`;
       const isWanted = namespace !== undefined || query.pod.namespace !== 'kube-system' || (pod && !isReady(pod));
+      const key = `${pod?.metadata.ownerReferences?.[0]?.uid ?? pod?.metadata.uid}/${query.container}`;
       if (isWanted && !samples.has(key)) samples.set(key, query);
       return undefined;
     }, lookUps.get);
     listProblems(first, namespace);
-    await lookUps.read();
     const reads = [...samples.values()].slice(0, LOGS_PER_LIST);
-    const logs = new Map(
-      await Promise.all(reads.map(async (query) => [keyOf(query), await this.#logLines(query)] as const)),
-    );
-    const context = await this.investigation((query) => logs.get(keyOf(query)), lookUps.get);
+    const hasLookedUp = !lookUps.isComplete;
+    await lookUps.read();
+    await Promise.all(reads.map(async (query) => logs.set(keyOf(query), await this.#logLines(query))));
+    const context =
+      hasLookedUp || reads.length > 0
+        ? await this.investigation((query) => simulated(query) ?? logs.get(keyOf(query)), lookUps.get)
+        : first;
     const machines = new Map(namespace === undefined ? [...deletedNodes(context), ...leftoverMembers(context)] : []);
     return {
-      problems: [...withoutNode(machines), ...byCause(listProblems(context, namespace).map(problemOf))],
+      problems: [...withoutNode(machines), ...byCause(countedProblems(context, namespace).map(problemOf))],
       inProgress: listProblems(context, namespace, (finding) => !isProblem(finding)).map(problemOf),
+      warned: () => listWarned(context, namespace),
     };
   }
 
@@ -198,34 +201,40 @@ export class Why {
     return this.lastKnown(log, lookUp);
   }
 
-  /** Without waiting for the API server. */
+  /** Without waiting for the API server. @param log by default, the logs that cost no request */
   lastKnown(log?: Investigation['logIfRead'], lookUp?: LookUp): Investigation {
+    return this.#investigate(log, lookUp, !lookUp);
+  }
+
+  #investigate(
+    log: Investigation['logIfRead'] | undefined,
+    lookUp: LookUp | undefined,
+    isPolled: boolean,
+  ): Investigation {
     const cluster = this.#cluster;
     const { objects, versions, requestedAt, seenFailures } = this.#sources;
-    // What the window polls reads nothing but the cache.
     const readers = lookUp && { lookUp, read: (ref: ObjectRef) => objects.read(ref) };
-    const sources = { cluster, objects, log, versions, requestedAt, seenFailures, ...readers };
-    return new Investigation({ ...sources, analyzers: ANALYZERS, now: clusterTime(cluster) });
+    const sources = { cluster, objects, versions, requestedAt, seenFailures, isPolled, ...readers };
+    const logIfRead = log ?? simulatedLogs(cluster, objects);
+    return new Investigation({ ...sources, log: logIfRead, analyzers: ANALYZERS, now: clusterTime(cluster) });
   }
 
   /** Answers a question, reading the container logs and other facts that it turns out to need. */
-  examine(
-    question: (context: Investigation) => Finding | undefined,
-    lookUps = new LookUps(),
-  ): Promise<Finding | undefined> {
-    return this.#answer(question, chainOf, lookUps);
+  examine(question: (context: Investigation) => Finding | undefined): Promise<Finding | undefined> {
+    return this.#answer(question, chainOf);
   }
 
   /** @param findingsIn those whose Pods' logs are read first */
-  async #answer<T>(
-    question: (context: Investigation) => T,
-    findingsIn: (answer: T) => Finding[],
-    lookUps: LookUps,
-  ): Promise<T> {
+  async #answer<T>(question: (context: Investigation) => T, findingsIn: (answer: T) => Finding[]): Promise<T> {
+    const { objects } = this.#sources;
+    const lookUps = new LookUps();
+    const simulated = simulatedLogs(this.#cluster, objects);
     const logs = new Map<string, LogTail | undefined>();
     for (let round = 0; ; round++) {
       const wanted = new Map<string, LogQuery>();
       const context = await this.investigation((query) => {
+        const lines = simulated(query);
+        if (lines) return lines;
         const key = keyOf(query);
         if (!logs.has(key)) wanted.set(key, query);
         return logs.get(key);
@@ -237,9 +246,10 @@ export class Why {
       const reads = inChain.length > 0 || round > 0 ? inChain : [...wanted];
       if ((reads.length === 0 && lookUps.isComplete) || round === LOG_ROUNDS) return answer;
       await lookUps.read();
-      await Promise.all(
-        reads.slice(0, LOGS_PER_ROUND).map(async ([key, query]) => logs.set(key, await this.#logLines(query))),
+      const sample = reads.filter(
+        ([, { pod }], index) => index < (isStateful(objects.get(pod)) ? LOGS_PER_LIST : LOGS_PER_ROUND),
       );
+      await Promise.all(sample.map(async ([key, query]) => logs.set(key, await this.#logLines(query))));
     }
   }
 
@@ -248,12 +258,10 @@ export class Why {
     // Only an app's errors are timed. A component's lines must show the same times as in kubectl logs.
     const timestamps = !isSystemObject(query.pod);
     // A log that cannot be read only makes the diagnosis less specific.
-    const lines = await readLog(client, query, LOG_LINES, { timestamps }).then<LogTail, undefined>(
+    return readLog(client, query, LOG_LINES, { timestamps }).then<LogTail, undefined>(
       timestamps ? timedTailOf : logLinesOf,
       () => undefined,
     );
-    if (lines) this.#recentLogs.keep(query, lines);
-    return lines;
   }
 
   async #report(finding: Finding, context: Investigation): Promise<Diagnosis> {
@@ -291,6 +299,26 @@ export class Why {
     return author && author.at <= troubleBegan(chain, context) ? author.command : undefined;
   }
 }
+
+function tonesIn(context: Investigation): Tones {
+  const marks = faultMarks(context);
+  // Bare machines have no cluster that could be down.
+  const isSetUp = !context.components.some(({ id, absence }) => id === 'kube-apiserver' && absence);
+  const outage = isSetUp && apiDown(context);
+  const node = apiServerNode(context);
+  if (outage && node) {
+    // The objects are as they were when the outage began, and their faults may have been repaired since.
+    const object = { apiVersion: 'v1', kind: 'Node', name: node };
+    const summary = 'The current state of the objects cannot be read.';
+    return { flags: [], problems: [{ object, summary, cause: causeOf(rootOf(outage)) }], marks };
+  }
+  const counted = countedProblems(context);
+  const problems = [...withoutNode(deletedNodes(context)), ...byCause(counted.map(problemOf))];
+  return { flags: listFlags(context, counted), problems, marks };
+}
+
+/** Such Pods each have their own data, so none can speak for the others. */
+const isStateful = (pod: KubeObject | undefined): boolean => pod?.metadata.ownerReferences?.[0]?.kind === 'StatefulSet';
 
 function familyOf(ref: ObjectRef | undefined, context: Investigation): KubeObject[] {
   const object = ref && context.objects.get(ref);

@@ -1,8 +1,11 @@
+import type { Flag } from '../../contracts/explain/diagnosis.ts';
 import type { Health, ObjectStatus } from '../../contracts/explain/health.ts';
 import { podStatus } from '../pod-status.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import { isInScope, isSystemNamespace } from '../namespaces.ts';
 import type { ClusterSnapshot, PodView } from '../../contracts/ipc/index.ts';
+import { briefOf, flagsByKey, shownHealth } from '../flagged.ts';
+import { objectKey } from './object-key.ts';
 import { wantedStatus } from './wanted-status.ts';
 
 /** A Pod as the views draw it. Its `workload` is `NAMESPACE/KIND/NAME`. */
@@ -22,7 +25,7 @@ export interface AppSummary extends ObjectStatus {
 export type OwnerColors = ReadonlyMap<string, number>;
 
 const WORKLOADS = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job']);
-const WORST_FIRST: readonly Health[] = ['failed', 'waiting', 'ready', 'terminating', 'done'];
+const WORST_FIRST: readonly Health[] = ['failed', 'warning', 'waiting', 'ready', 'terminating', 'done'];
 
 /** kind lists a node's power as a component; the simulator marks the components on it. */
 export function poweredOffNodes(parts: ClusterSnapshot['parts']): Set<string | undefined> {
@@ -63,10 +66,14 @@ function asReported(pod: PodView): DrawnPod {
 export function summarizeApps(
   { pods, wanted = [] }: Pick<ClusterSnapshot, 'pods' | 'wanted'>,
   namespace?: string,
+  flags: readonly Flag[] = [],
 ): AppSummary[] {
+  const flagged = flagsByKey(flags);
   const cards = wanted
     .filter(({ ref, state, replicas }) =>
-      ref.kind === 'Service' ? state !== 'met' : WORKLOADS.has(ref.kind) && replicas !== 0,
+      ref.kind === 'Service'
+        ? state !== 'met' || flagged.has(objectKey(ref))
+        : WORKLOADS.has(ref.kind) && replicas !== 0,
     )
     .map((card) => ({ ref: card.ref, ...wantedStatus(card.ref.kind, card) }));
   const ownerKind = (pod: PodView): string => pod.workload?.split('/')[0] ?? '';
@@ -75,7 +82,11 @@ export function summarizeApps(
     .map((pod) => ({ ref: { kind: 'Pod', namespace: pod.namespace, name: pod.name }, ...podStatus(pod) }));
   return [...cards, ...bare]
     .filter(({ ref }) => isInScope(ref.namespace ?? '', { namespace, showSystem: false }))
-    .map((app) => ({ key: `${app.ref.namespace}/${app.ref.kind}/${app.ref.name}`, ...app }))
+    .map(({ ref, health, status }) => {
+      const flag = flagged.get(objectKey(ref));
+      const key = `${ref.namespace}/${ref.kind}/${ref.name}`;
+      return { key, ref, health: shownHealth(health, flag), status: briefOf(health, flag) ?? status };
+    })
     .sort((a, b) => WORST_FIRST.indexOf(a.health) - WORST_FIRST.indexOf(b.health));
 }
 

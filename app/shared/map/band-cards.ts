@@ -9,7 +9,7 @@ import { wantedStatus } from '../diagram/wanted-status.ts';
 import { drawnPods } from '../diagram/workloads.ts';
 import { isNamedBy } from './identity.ts';
 import type { MapState } from './input.ts';
-import type { Glyph, Item } from './item.ts';
+import { textToneOf, type Glyph, type Item } from './item.ts';
 import { componentState } from './overlays/components/captions.ts';
 import { LINE, quiet, strong, type Typesetter, type Words } from './typesetter.ts';
 
@@ -24,7 +24,7 @@ interface Face {
   readonly glyphs: readonly Glyph[];
 }
 
-export const urgencyOf = ({ state }: Item): number => ['waiting', 'failed'].indexOf(state ?? '');
+export const urgencyOf = ({ state }: Item): number => ['waiting', 'warning', 'failed'].indexOf(state ?? '');
 export const objectOf = ({ target }: Item): ObjectRef | undefined => (typeof target === 'object' ? target : undefined);
 const slotsOf = ({ glyphs = [] }: Item): Glyph[] => glyphs.filter(({ kind }) => kind === 'slot');
 
@@ -85,9 +85,9 @@ function componentFaces(items: readonly Item[], { subject = [], cluster }: MapSt
 
 /** The step's subject, however the map draws it, and then what is in trouble. Without a subject, the workloads. */
 function objectFaces(items: readonly Item[], state: MapState, type: Typesetter, isGlance: boolean): Face[] {
-  const { subject = [], cluster, records = [], marks = [] } = state;
+  const { subject = [], cluster, records = [], marks = [], flags = [] } = state;
   const worthOf = (item: Item): number => {
-    if (isNamedBy(subject, item)) return 4;
+    if (isNamedBy(subject, item)) return 5;
     return item.shape === 'card'
       ? urgencyOfCard(item) + 1 + Number(subject.length === 0 && slotsOf(item).length > 0)
       : 0;
@@ -100,6 +100,7 @@ function objectFaces(items: readonly Item[], state: MapState, type: Typesetter, 
     ...(cluster.wanted ?? []).map(
       (view) => [objectKey(view.ref), wantedStatus(view.ref.kind, view).briefStatus] as const,
     ),
+    ...flags.map(({ object, brief }) => [objectKey(object), brief] as const),
     ...marks
       .filter(({ isPast }) => !isPast)
       .map(({ object, wordings }) => [objectKey(object), wordings.at(-1)] as const),
@@ -114,8 +115,9 @@ function objectFaces(items: readonly Item[], state: MapState, type: Typesetter, 
       return { ...slot, x: GAP + index * SLOT.pitch, y: 2 * LINE + 2, width: SLOT.size, height: SLOT.size };
     });
     // Another object's status may be the next step's answer.
-    const saysStatus = !isGlance && glyphs.length === 0 && isNamedBy(subject, item);
+    const saysStatus = !isGlance && glyphs.length === 0 && (isNamedBy(subject, item) || item.state === 'warning');
     const status = saysStatus ? type.shortened(statuses.get(key) ?? '', NAME_WIDTH, 'caption') : '';
-    return { item, lines: [quiet(kind), strong(type.shortened(name, NAME_WIDTH)), quiet(status, 'ink')], glyphs };
+    const tone = item.state === 'warning' || item.state === 'failed' ? textToneOf(item.state) : 'ink';
+    return { item, lines: [quiet(kind), strong(type.shortened(name, NAME_WIDTH)), quiet(status, tone)], glyphs };
   });
 }

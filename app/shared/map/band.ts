@@ -256,7 +256,7 @@ function troubleOf({ items }: MapScene, state: MapState): string {
 
 function drawSymptom(symptom: string, room: Box, type: Typesetter): Item[] {
   if (symptom === '') return [];
-  const texts = type.paragraph([strong(symptom, 'warn')], { x: 4, y: 0, width: room.width - 4 }).slice(0, 3);
+  const texts = type.paragraph([strong(symptom)], { x: 4, y: 0, width: room.width - 4 }).slice(0, 3);
   const height = texts.length * LINE;
   const box = { ...room, y: room.y + (room.height - height) / 2, height };
   return [{ id: 'symptom', shape: 'label', box, label: symptom, texts }];

@@ -1,4 +1,5 @@
 // Which objects are on the map. No overlay has a say in this.
+import type { Flag } from '../../contracts/explain/diagnosis.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { WantedView } from '../../contracts/explain/wanted.ts';
 import { groupBy } from '../diagram/group-by.ts';
@@ -8,9 +9,9 @@ import { placeOf } from '../diagram/story.ts';
 import { subjectUids } from '../diagram/subject.ts';
 import { waitCaptions } from '../diagram/waits.ts';
 import { byPlaceOnNode, poweredOffNodes, type DrawnPod } from '../diagram/workloads.ts';
+import { flagsByKey } from '../flagged.ts';
 import { isInScope, isSystemNamespace } from '../namespaces.ts';
 import { itemIdOf } from './identity.ts';
-import { flagOf, type DrawnFlag } from './flags.ts';
 import type { MapState } from './input.ts';
 import { instancesOf, type Instance } from './replicated/instances.ts';
 import { earlierPods, truePods, type TruePod } from './true-pods.ts';
@@ -37,7 +38,9 @@ export interface Contents {
   /** Faults that a status does not show, in words, by object key. */
   readonly marks: ReadonlyMap<string, readonly string[]>;
   /** By object key. */
-  readonly flags: ReadonlyMap<string, DrawnFlag>;
+  readonly flags: ReadonlyMap<string, Flag>;
+  /** The uids of the Pods that run where no kubelet can report on them. */
+  readonly knownToRun: ReadonlySet<string>;
 }
 
 export function contentsOf(state: MapState): Contents {
@@ -91,11 +94,10 @@ export function contentsOf(state: MapState): Contents {
     told,
     featured: new Set([...wanted, ...pods].map(({ uid }) => uid).filter((uid) => ofSubject.has(uid))),
     marks: new Map(
-      state.marks
-        ?.filter(({ isPast, tone }) => !isPast && !tone)
-        .map(({ object, wordings }) => [objectKey(object), wordings]),
+      state.marks?.filter(({ isPast }) => !isPast).map(({ object, wordings }) => [objectKey(object), wordings]),
     ),
-    flags: new Map(state.marks?.filter(({ tone }) => tone).map((mark) => [objectKey(mark.object), flagOf(mark)])),
+    flags: flagsByKey(state.flags),
+    knownToRun,
     waits: waitCaptions(
       state.timers,
       pods.filter(({ uid }) => !knownToRun.has(uid)),

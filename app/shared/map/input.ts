@@ -1,5 +1,5 @@
 import type { Beat } from '../../contracts/explain/beat.ts';
-import type { FaultMark } from '../../contracts/explain/diagnosis.ts';
+import type { FaultMark, Flag } from '../../contracts/explain/diagnosis.ts';
 import type { StoredRecord } from '../../contracts/explain/records.ts';
 import type { Scope } from '../../contracts/explain/scope.ts';
 import type { StorageChain } from '../../contracts/explain/storage.ts';
@@ -26,6 +26,7 @@ export interface MapState {
   readonly isPlain?: boolean | undefined;
   readonly timers?: Timers | undefined;
   readonly marks?: readonly FaultMark[] | undefined;
+  readonly flags?: readonly Flag[] | undefined;
   readonly traffic?: TrafficView | undefined;
   /** Drawn in place of the visitors. */
   readonly request?: Pick<Visit, 'path' | 'failure'> | undefined;

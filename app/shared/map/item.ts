@@ -3,7 +3,18 @@ import type { Health } from '../../contracts/explain/health.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { Box, Point, TextStyle } from '../diagram/geometry.ts';
 
-export type Tone = 'ink' | 'muted' | 'hue' | 'good' | 'warn' | 'bad';
+/** `pending` tells of work in progress. It gets room as a warning does, and no colour. */
+export type Tone = 'ink' | 'muted' | 'hue' | 'good' | 'pending' | 'warn' | 'bad';
+
+const TEXT_TONES: Partial<Record<NonNullable<Item['state']>, Tone>> = {
+  ready: 'ink',
+  waiting: 'pending',
+  warning: 'warn',
+  failed: 'bad',
+};
+
+/** Of the words that tell an object's state. */
+export const textToneOf = (state: Item['state']): Tone => (state && TEXT_TONES[state]) ?? 'muted';
 
 /** One line of text that has been measured to fit. Its box is relative to its item. */
 export interface TextRun extends Box {

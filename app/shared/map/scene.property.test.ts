@@ -56,11 +56,11 @@ it('gives a word to each fault that Why has found, under any overlay', async () 
     const wanted = cluster.wanted!.map((one) => ({ ...one, state: 'gap' as const }));
     const pods = cluster.pods.map(({ namespace, name }) => ({ kind: 'Pod', namespace, name }));
     const objects = [...pods, ...wanted.map(({ ref }) => ref)];
-    const marks = objects.map((object) => ({ object, tone: 'bad' as const, wordings: ['has a fault'], summary: '' }));
+    const flags = objects.map((object) => ({ object, tone: 'bad' as const, brief: 'has a fault', summary: '' }));
     // An overlay's own words about a card are plain.
     const services = wanted.map(({ ref }) => ({ ref, note: 'no endpoints', isBroken: false }));
     const traffic = { ...view.traffic, map: { ...view.traffic.map!, services } };
-    expect(legibilityProblems(sceneOf({ ...cluster, wanted }, { ...view, traffic, marks }))).toEqual([]);
+    expect(legibilityProblems(sceneOf({ ...cluster, wanted }, { ...view, traffic, flags }))).toEqual([]);
   });
   await fc.assert(property, RUNS);
 });

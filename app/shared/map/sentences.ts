@@ -60,8 +60,7 @@ function remarkOf(state: MapState): Remark | undefined {
 
 /** In a step, only a mark on what the step is about, or the wait after a repair. */
 function markToTell({ marks = [], subject = [], scope, cluster }: MapState): FaultMark | undefined {
-  const told = marks.filter(({ tone }) => !tone);
-  const shown = told.filter(({ object }) => object.namespace === undefined || isInScope(object.namespace, scope));
+  const shown = marks.filter(({ object }) => object.namespace === undefined || isInScope(object.namespace, scope));
   if (shown.length === 0 || subject.length === 0) return shown[0];
   const uids = subjectUids(subject, cluster, drawnPods(cluster));
   const pods = cluster.pods.filter(({ uid }) => uids.has(uid)).map(({ name }) => `Pod/${name}`);

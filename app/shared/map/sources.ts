@@ -35,6 +35,8 @@ interface Source<Answer> {
   refreshMs(query: MapQuery, last: Answer | undefined): number;
   /** It is also read again at a command's first write. */
   readonly followsCommands?: boolean;
+  /** It is also read again when the host has found another tone. */
+  readonly followsTones?: boolean;
   /** Its overlay has nothing to draw without it, so an error is shown. */
   readonly isEssential?: boolean;
 }
@@ -79,7 +81,14 @@ const SOURCES = {
   marks: {
     request: ({ isDrawn, isRunning, isLive }) =>
       isDrawn && isRunning && isLive ? { channel: 'why:marks', payload: undefined } : undefined,
-    refreshMs: (query, last) => (last?.some(({ tone }) => !tone) ? 1_000 : unlessCalm(query, 3_000)),
+    refreshMs: (query, last) => (last?.length ? 1_000 : unlessCalm(query, 3_000)),
+  },
+  flags: {
+    request: ({ isDrawn, isRunning, isLive }) =>
+      isDrawn && isRunning && isLive ? { channel: 'why:flags', payload: undefined } : undefined,
+    // A flag outlasts a change of the object's status until it is read again.
+    refreshMs: (query, last) => unlessCalm(query, last?.length ? 1_000 : 3_000),
+    followsTones: true,
   },
 } satisfies { [Field in keyof MapState]?: Source<NonNullable<MapState[Field]>> };
 

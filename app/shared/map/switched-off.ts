@@ -59,7 +59,7 @@ export function withoutAlarms(state: MapState): MapState {
   return {
     ...state,
     timers: state.timers && { ...state.timers, heartbeats: [], countdowns },
-    marks: awaitsSwitch(state) ? undefined : state.marks,
+    ...(awaitsSwitch(state) && { marks: undefined, flags: undefined }),
   };
 }
 
@@ -77,7 +77,8 @@ export function workOnly(journey: JourneyView): JourneyView {
 
 /** What only waits is drawn in grey. A Pod keeps its hollow look, and a failure its red. */
 export function calmed(item: Item): Item {
-  const calmText = (run: TextRun): TextRun => (run.tone === 'warn' ? { ...run, tone: 'muted' } : run);
+  const calmText = (run: TextRun): TextRun =>
+    run.tone === 'warn' || run.tone === 'pending' ? { ...run, tone: 'muted' } : run;
   return {
     ...item,
     state: item.state === 'waiting' && item.shape === 'card' ? undefined : item.state,

@@ -7,6 +7,7 @@ import { requestInfo } from '../apiserver/filters/request-info.ts';
 import { StoredObject } from '../apiserver/registry/stored-object.ts';
 import type { OwnImages } from '../images/own/own-images.ts';
 import { placeOf } from '../inside/place.ts';
+import { loggedContainerId } from '../kubelet/server/logged-container.ts';
 import type { FileSystem } from '../linux/filesystem/filesystem.ts';
 import type { ProgramControls } from '../linux/processes/controls.ts';
 import { openBytes } from '../machinery/credentials/sealed-bytes.ts';
@@ -41,6 +42,12 @@ export function simDiagnostics(
       }
     },
     containerActivity: (podUid, name) => sim().nodes.flatMap(({ engine }) => engine.activityOf(podUid, name)),
+    containerLog(pod, container, previous) {
+      const node = nodeNamed(pod.spec?.nodeName ?? '');
+      if (!node?.kubelet.running || node.kubelet.server.refusal?.('/containerLogs')) return undefined;
+      const id = loggedContainerId(pod, container, previous);
+      return id ? node.engine.logLines(id.replace(/^.*\/\//, '')) : undefined;
+    },
     isDnsUnsynced: (pod) => controls?.dnsServers.get(pod)?.isReady === false,
     etcdAlarm() {
       const { etcd } = sim();

@@ -1,30 +1,27 @@
 import { randomUUID } from 'node:crypto';
 import type { GraphView } from '../../contracts/explain/graph.ts';
-import { blockedTraffic, problemsWithCauses, type Diagnosed } from '../../explain/graph/diagnosed.ts';
+import { blockedTraffic, type Diagnosed } from '../../explain/graph/diagnosed.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
 import { CommandSelector, matchesOfObject } from '../../explain/graph/selector-use.ts';
-import { listFlags } from '../../explain/why/flags.ts';
 import type { MapFeatureFactory } from './feature.ts';
-import { keptByCost } from './kept-by-cost.ts';
+import { sharedTones } from './shared-tones.ts';
 
 /** Diagnosing every object costs more than building the graph, and its result can change without any object. */
 const DIAGNOSIS_KEPT_MS = 1_000;
 
 /** Serves the Objects view. The graph is built only while the window asks for it, and only after a change. */
-export const graphFeature: MapFeatureFactory = ({ cluster, explanations, gate, clock }) => {
+export const graphFeature: MapFeatureFactory = (context) => {
+  const { cluster, explanations, clock } = context;
   // The caches of two clusters can be at the same version.
   const instance = randomUUID();
   const commandSelector = new CommandSelector(cluster.capability('trace'));
-  const flagsOf = keptByCost(clock, listFlags);
+  const tones = sharedTones(context);
   let latest: { readonly at: number; readonly diagnosed: Diagnosed; readonly count: number } | undefined;
 
   async function diagnose(): Promise<NonNullable<typeof latest>> {
     if (latest && clock.now() - latest.at < DIAGNOSIS_KEPT_MS) return latest;
-    const context = await explanations.why.withRecentLogs();
-    // As the title bar, which counts nothing where finding the unhealthy object is the task.
-    const isFree = gate.verdict('diagnosis') === 'allow';
-    const problems = isFree ? problemsWithCauses(context) : [];
-    const diagnosed = { problems, flags: isFree ? flagsOf(context) : [], blocked: blockedTraffic(context) };
+    const { flags } = await tones();
+    const diagnosed = { flags, blocked: blockedTraffic(await explanations.why.investigation()) };
     const hasChanged = JSON.stringify(diagnosed) !== JSON.stringify(latest?.diagnosed);
     return (latest = { at: clock.now(), diagnosed, count: (latest?.count ?? 0) + Number(hasChanged) });
   }

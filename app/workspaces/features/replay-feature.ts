@@ -45,8 +45,8 @@ export const replayFeature: MapFeatureFactory = ({ cluster, explanations, gate }
       },
       'replay:graph'({ revision, ...scope }) {
         const objects = objectsAt(revision);
-        const { problems, blocked } = diagnosePast(objects, cluster.provider);
-        const diagnosed = { problems: gate.verdict('diagnosis') === 'allow' ? problems : [], blocked };
+        const { flags, blocked } = diagnosePast(objects, cluster.provider);
+        const diagnosed = { flags: gate.verdict('diagnosis') === 'allow' ? flags : [], blocked };
         return buildGraph(objects, scope, diagnosed);
       },
       async 'records:view'({ revision, named, ...scope }) {

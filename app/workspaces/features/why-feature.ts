@@ -4,16 +4,16 @@ import type { MapFeatureFactory } from './feature.ts';
 import type { KubeObject, Pod } from '../../contracts/k8s/index.ts';
 import { followRequest } from '../../explain/request/follow.ts';
 import { INTERNET, podSource, sourceNodes } from '../../explain/request/source.ts';
-import { faultMarks, flagMarks } from '../../explain/why/marks.ts';
-import { keptByCost } from './kept-by-cost.ts';
+import { sharedTones } from './shared-tones.ts';
 
 const MAX_SOURCES = 30;
 const MODES: Readonly<Record<Verdict, WhyMode>> = { allow: 'on', 'counts-as-help': 'hint', refuse: 'off' };
 
 /** Serves Why and Follow a request. */
-export const whyFeature: MapFeatureFactory = ({ explanations, gate, clock }) => {
+export const whyFeature: MapFeatureFactory = (feature) => {
+  const { explanations, gate } = feature;
   const { why } = explanations;
-  const flagsOf = keptByCost(clock, flagMarks);
+  const tones = sharedTones(feature);
   const isFree = (): boolean => gate.verdict('diagnosis') === 'allow';
   return {
     handlers: {
@@ -22,12 +22,9 @@ export const whyFeature: MapFeatureFactory = ({ explanations, gate, clock }) => 
         const mayAnswer = mode === 'on' || (mode === 'hint' && acceptHint);
         return { mode, diagnosis: mayAnswer ? await why.diagnose(object) : undefined };
       },
-      'why:problems': () => (isFree() ? why.problems() : []),
-      async 'why:marks'() {
-        if (!isFree()) return [];
-        const context = await why.withRecentLogs();
-        return [...faultMarks(context), ...flagsOf(context)];
-      },
+      'why:problems': async () => (await tones()).problems,
+      'why:marks': async () => (await tones()).marks,
+      'why:flags': async () => (await tones()).flags,
       async 'request:sources'({ object }) {
         const context = await why.investigation();
         const isNear = ({ metadata }: KubeObject): boolean => metadata.namespace === object.namespace;

@@ -10,7 +10,7 @@
 
   /** `isCompact`: only the number is written, to leave room for what else is broken. */
   const { isCompact }: { isCompact: boolean } = $props();
-  const { stage, cluster } = $derived.by(useSession());
+  const { stage, cluster, toneChanges } = $derived.by(useSession());
   const isCalm = $derived(cluster.isCalm);
 
   const MAX_ITEMS = 20;
@@ -25,7 +25,7 @@
   });
   const answer = live(
     () => {
-      void isCalm;
+      void [isCalm, toneChanges];
       return hasOpened ? bridge.request('why:problems') : undefined;
     },
     (last) => (isCalm && !last?.length ? CALM_REFRESH_MS : POLL_MS),
@@ -37,14 +37,14 @@
   const label = $derived(
     `${problems.length} unhealthy object${problems.length === 1 ? '' : 's'}${inSystem > 0 ? ` (${inSystem} system)` : ''}`,
   );
-  const groups = $derived(
-    stage.step.heldBack.includes('explanations') ? [{ cause: undefined, problems }] : groupedByCause(problems),
-  );
+  // A summary may quote the program's log, which gives the cause away.
+  const hidesCauses = $derived(stage.step.heldBack.includes('explanations'));
+  const groups = $derived(hidesCauses ? [{ cause: undefined, problems }] : groupedByCause(problems));
   const items = $derived(
     groups
       .flatMap((group, position) =>
         group.problems.map(({ object, summary }, index) => ({
-          label: summary,
+          label: hidesCauses ? `${object.kind} ${object.name}` : summary,
           heading: index === 0 && group.cause ? `Root cause: ${group.cause}` : undefined,
           separated: index === 0 && position > 0,
           run: () => stage.inspector.explain(object),
@@ -72,7 +72,7 @@
     font-size: inherit;
   }
   .waiting :global(.ui-trigger) {
-    color: var(--warn);
+    color: var(--muted);
   }
   .count,
   .compact .words {

@@ -26,7 +26,10 @@
     overflow-wrap: anywhere;
   }
   .finding {
-    color: var(--finding, var(--warn));
+    margin-top: 4px;
+    padding-left: 8px;
+    border-left: 2px solid var(--finding, var(--accent));
+    color: var(--finding, var(--ink));
   }
   .tip {
     margin-top: 4px;

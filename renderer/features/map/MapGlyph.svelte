@@ -71,7 +71,7 @@
   >
     {#if kind === 'pod' || kind === 'slot' || kind === 'fork' || kind === 'names'}
       <path class="body" d={HEPTAGON} />
-      {#if kind === 'slot' && state === 'failed'}<path class="mark" d={MARKS['failed']} />{/if}
+      {#if kind === 'slot' && (state === 'failed' || state === 'warning')}<path class="mark" d={MARKS[state]} />{/if}
     {:else if kind === 'container'}
       <path class="top" d="M50 2L92 26L50 50L8 26z" />
       <path class="left" d="M8 26L50 50V98L8 74z" />

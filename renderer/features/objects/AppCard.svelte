@@ -8,7 +8,7 @@
   import { useSession } from '../../workspace/session.svelte.ts';
   import MapGlyph from '../map/MapGlyph.svelte';
   import type { DrawnNode } from './apps.ts';
-  import { appText, failureOf, statusWords, troubleOf } from './card-text.ts';
+  import { appText, failureOf, healthOfApp, statusWords } from './card-text.ts';
   import type { PlacedBlock } from './connectors.ts';
   import LabelChips from './LabelChips.svelte';
   import type { LitMatches } from './lit-matches.ts';
@@ -27,7 +27,7 @@
   const SLOT = { size: 15, pitch: 16, most: 8, room: 48 };
   /** The card's border and padding, and the gap after the slots. */
   const CHROME = 22;
-  const { ref, health, briefStatus } = $derived(app.workload);
+  const { ref, briefStatus } = $derived(app.workload);
   const status = $derived(statusWords(app.workload));
   const failure = $derived(failureOf(app));
   const pods = $derived(
@@ -48,7 +48,7 @@
 <button
   class={[
     'view-item object-card',
-    failure || app.members.some(({ warning }) => warning) ? troubleOf(app) : health,
+    healthOfApp(app),
     {
       featured: app.isOpen,
       highlighted: !app.isOpen && app.members.some((member) => isInFocus(stage.focus, member.ref)),

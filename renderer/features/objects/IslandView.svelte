@@ -49,7 +49,7 @@
   .unfolded {
     position: absolute;
     inset: -5px;
-    border: 1px solid var(--part-etcd);
+    border: 1px solid var(--muted);
     border-radius: 11px;
   }
 </style>

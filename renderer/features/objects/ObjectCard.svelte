@@ -58,9 +58,9 @@
   onclick={() => stage.inspector.select(isSelected ? undefined : (node.referrer ?? node.ref))}
 >
   <span class="card-row">
-    <Icon size={12} color={color === undefined ? 'var(--part-etcd)' : 'var(--owner)'} />
+    <Icon size={12} color={color === undefined ? 'var(--muted)' : 'var(--owner)'} />
     <span class="view-caption grows">{block.heading}</span>
-    <HealthIcon health={node.health} hasWarning={node.warning !== undefined} />
+    <HealthIcon health={node.health} />
   </span>
   <span class="view-title">{name}</span>
   {#each block.lines as { text, tone }, index (index)}<span class="view-caption" data-tone={tone}>

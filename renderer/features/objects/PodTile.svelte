@@ -64,7 +64,7 @@
       {/if}
     </span>
     {#if box.form === 'row' && fitsBehindName}<span class="view-caption aside">{caption}</span>{/if}
-  {:else if health === 'failed' && box.height >= MIN_HEIGHT_FOR_ICON}
+  {:else if (health === 'failed' || health === 'warning') && box.height >= MIN_HEIGHT_FOR_ICON}
     <HealthIcon {health} />
   {/if}
 </button>
@@ -117,10 +117,17 @@
     background: var(--raised);
   }
   .waiting .view-caption {
+    color: var(--ink);
+  }
+  .warning .view-caption {
     color: var(--warn);
   }
   .failed .view-caption {
     color: var(--bad);
+  }
+  .cell.warning {
+    border-color: var(--warn);
+    background: var(--warn-tint);
   }
   .cell.failed {
     border-color: var(--bad);

@@ -23,9 +23,8 @@
     color: var(--muted);
   }
   .namespace {
-    border-color: color-mix(in srgb, var(--part-etcd) 25%, var(--map-store));
+    border-color: var(--hairline);
     border-radius: 12px;
     background: var(--map-store);
-    color: var(--part-etcd);
   }
 </style>

@@ -2,7 +2,7 @@ import type { GraphNode } from '../../../app/contracts/explain/graph.ts';
 import { clamp, type MeasureText, type Size } from '../../../app/shared/diagram/geometry.ts';
 import { LINE, Typesetter, type Words } from '../../../app/shared/map/typesetter.ts';
 import type { DrawnNode } from './apps.ts';
-import { appText, failureOf, objectText, statusWords, troubleOf } from './card-text.ts';
+import { appText, failureOf, healthOfApp, objectText, statusWords } from './card-text.ts';
 import { CARDS, CELLS, placePods, ROWS, SMALL_CELLS, tileWidth, type Density, type PlacedPod } from './pod-grid.ts';
 import type { Block } from './grouping.ts';
 import { chipsHeight, chipsOf, chipWidth, type Chip } from './labels.ts';
@@ -141,7 +141,7 @@ function cardFace(
   const failure = app && failureOf(app);
   const whileWorking = app ? appText(app) : wrapped(text, MAX_LINES.card);
   const lines = failure
-    ? wrapped([statusWords({ status: failure, health: troubleOf(app) })], MAX_LINES.failure)
+    ? wrapped([statusWords({ status: failure, health: healthOfApp(app) })], MAX_LINES.failure)
     : whileWorking;
   const height = (app ? CARD.appHeight : CARD.height) + lines.length * LINE + chipsHeight(chips, inner, measure);
   return { width, height, heading, lines };

@@ -1,14 +1,12 @@
 // What a card says under its name.
 import type { GraphNode } from '../../../app/contracts/explain/graph.ts';
 import type { Health } from '../../../app/contracts/explain/health.ts';
-import type { Tone } from '../../../app/shared/map/item.ts';
+import { textToneOf } from '../../../app/shared/map/item.ts';
 import { quiet, type Words } from '../../../app/shared/map/typesetter.ts';
 import type { App } from './apps.ts';
 
-const TONES: Partial<Record<Health, Tone>> = { ready: 'ink', waiting: 'warn', failed: 'bad' };
-
 export const statusWords = ({ status, health }: Pick<GraphNode, 'status' | 'health'>): Words =>
-  quiet(status, TONES[health]);
+  quiet(status, textToneOf(health));
 
 export function objectText(node: GraphNode): Words[] {
   const { status, image = '', rules = [] } = node;
@@ -30,19 +28,24 @@ export function failureOf({ workload, members, needs, isBlocked }: App): string 
   return isBlocked ? 'A NetworkPolicy blocks its traffic' : undefined;
 }
 
-/** An app in trouble is red only if something in it is red when it is unfolded. */
-export function troubleOf({ members, needs, isBlocked }: App): Health {
-  return isBlocked || [...members, ...needs].some(({ health }) => health === 'failed') ? 'failed' : 'waiting';
+/** A folded app shows the worst of what unfolding it would show. */
+export function healthOfApp(app: App): Health {
+  const { workload, members, needs, isBlocked } = app;
+  const has = (wanted: Health): boolean => [...members, ...needs].some(({ health }) => health === wanted);
+  const fails = failureOf(app) !== undefined;
+  if (fails && (isBlocked || has('failed'))) return 'failed';
+  if (members.some(({ health }) => health === 'warning')) return 'warning';
+  return fails ? 'waiting' : workload.health;
 }
 
 /** Its Services, and what it uses. */
 export function appText({ members, needs }: App): Words[] {
   const services = members.filter(({ ref }) => ref.kind === 'Service');
-  const unready = services.find(({ health }) => health === 'waiting');
+  const troubled = services.find(({ health }) => health === 'waiting' || health === 'warning');
   const used = needs.filter(({ ref }) => ref.namespace);
   const namesOf = (nodes: readonly GraphNode[]): string => [...new Set(nodes.map(({ ref }) => ref.name))].join(', ');
-  const served = unready
-    ? quiet(`Service has ${unready.briefStatus ?? unready.status}`, 'warn')
+  const served = troubled
+    ? quiet(`Service: ${troubled.briefStatus ?? troubled.status}`, textToneOf(troubled.health))
     : quiet(`Service ${namesOf(services)}`);
   return [...(services.length > 0 ? [served] : []), ...(used.length > 0 ? [quiet(`uses ${namesOf(used)}`)] : [])];
 }

@@ -3,29 +3,14 @@
   import Menu from '../../ui/Menu.svelte';
   import HealthIcon from '../../diagram/HealthIcon.svelte';
   import { textMeasurer } from '../../diagram/measure-text.ts';
-  import type { FaultMark } from '../../../app/contracts/explain/diagnosis.ts';
-  import { objectKey } from '../../../app/shared/diagram/object-key.ts';
-  import { flagOf, waitsInVain } from '../../../app/shared/map/flags.ts';
   import type { AppSummary, OwnerColors } from '../../../app/shared/diagram/workloads.ts';
 
   interface Props {
     apps: readonly AppSummary[];
-    marks: readonly FaultMark[] | undefined;
     colors: OwnerColors;
     emptyText: string;
   }
-  let { apps: summaries, marks = [], colors, emptyText }: Props = $props();
-  /** An app for which Why has a warning or a fault gets no tick. */
-  const apps = $derived(
-    summaries.map((app) => {
-      const mark = marks.find(({ object, tone }) => tone && objectKey(object) === objectKey(app.ref));
-      if (waitsInVain(app.health, mark && flagOf(mark)))
-        return { ...app, health: 'failed' as const, hasWarning: false };
-      if (!mark || app.health !== 'ready') return { ...app, hasWarning: false };
-      const status = `${app.status} · ${mark.wordings[0]}`;
-      return { ...app, health: flagOf(mark).state, status, hasWarning: mark.tone === 'warning' };
-    }),
-  );
+  let { apps, colors, emptyText }: Props = $props();
   const { stage } = $derived.by(useSession());
 
   const CHIP_CHROME = 44;
@@ -57,7 +42,7 @@
       title="{describe(app)} (namespace {app.ref.namespace})"
       onclick={() => stage.inspector.select(app.ref)}
     >
-      <HealthIcon health={app.health} hasWarning={app.hasWarning} />
+      <HealthIcon health={app.health} />
       <span class="view-title">{titleOf(app.ref)}</span>
       <span class="view-caption">{app.status}</span>
     </button>
@@ -99,6 +84,9 @@
   .view-caption {
     flex-shrink: 100000;
     color: var(--ink);
+  }
+  .warning {
+    background: var(--warn-tint);
   }
   .failed {
     background: var(--bad-tint);

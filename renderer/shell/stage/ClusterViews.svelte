@@ -16,6 +16,7 @@
   import ReplayHeader from '../../features/replay/ReplayHeader.svelte';
   import { saveJourney } from '../../features/replay/save-journey.ts';
 
+  import { CALM_REFRESH_MS } from '../../../app/shared/map/sources.ts';
   import { live } from '../../state/live.svelte.ts';
   import AppChips from './AppChips.svelte';
   import BandNote from './BandNote.svelte';
@@ -88,10 +89,14 @@
     return context.savedColors.of(thenAndNow);
   });
   const colors = $derived(ownerColors.value);
-  const apps = $derived(summarizeApps(cluster, stage.namespace));
-  // The chips stand above Objects, where the map asks for no marks.
+  // The chips stand above Objects, where the map asks for no flags.
   const flagsChips = $derived(isObjects && picture.mode === 'live' && !stage.step.asksForCause);
-  const chipMarks = live(() => (flagsChips ? app.bridge.request('why:marks') : undefined), 2_000);
+  const { toneChanges } = $derived.by(useSession());
+  const chipFlags = live(() => {
+    void toneChanges;
+    return flagsChips ? app.bridge.request('why:flags') : undefined;
+  }, CALM_REFRESH_MS);
+  const apps = $derived(summarizeApps(cluster, stage.namespace, chipFlags.value));
   const isRunning = $derived(cluster.state === 'running' || cluster.state === 'degraded');
   const unavailable = $derived(unavailableComponent(app.cluster.parts));
   const isBare = $derived(app.cluster.parts.some(({ id, absence }) => id === unavailable && absence));
@@ -148,7 +153,7 @@
       </p>
     {/if}
     <!-- The map's cards say the same. -->
-    <AppChips apps={isObjects ? apps : []} marks={chipMarks.value} {colors} {emptyText} />
+    <AppChips apps={isObjects ? apps : []} {colors} {emptyText} />
   {:else}
     <ReplayHeader {journeys} isReplay={picture.mode === 'replay'} />
   {/if}

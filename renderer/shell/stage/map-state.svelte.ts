@@ -15,7 +15,7 @@ interface FollowedMap {
 
 /** Gathers what the map draws while the calling component is mounted. Only overlays that are on ask the host. */
 export function followMap(context: () => DiagramContext, shown: () => Picture, isDrawn: () => boolean): FollowedMap {
-  const { stage, standIns, chapter } = $derived.by(useSession());
+  const { stage, standIns, chapter, toneChanges } = $derived.by(useSession());
   const { app, journeys, overlays, taught } = $derived.by(context);
   const { cluster, story, beat, revision, mode, isSlowed } = $derived.by(shown);
   const { bridge } = $derived(app);
@@ -42,7 +42,14 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
 
   function follow(source: MapSource): Live<unknown> {
     // As text, so that only another request starts it again.
-    const asked = $derived(JSON.stringify([source.request(query), isCalm, source.followsCommands && command]));
+    const asked = $derived(
+      JSON.stringify([
+        source.request(query),
+        isCalm,
+        source.followsCommands && command,
+        source.followsTones && toneChanges,
+      ]),
+    );
     return live<unknown>(
       () => {
         void asked;
@@ -79,7 +86,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
     };
     const latest = answers.map(({ value }) => value);
     const state = mapStateOf(query, known, latest);
-    return stage.step.asksForCause ? { ...state, marks: undefined } : state;
+    return stage.step.asksForCause ? { ...state, marks: undefined, flags: undefined } : state;
   });
   if (import.meta.env.DEV) {
     const run = (): Promise<void> => bridge.request('clipboard:write', { text: JSON.stringify(state) });

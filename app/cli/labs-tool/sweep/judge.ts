@@ -99,7 +99,7 @@ function* map({ items, map: { cluster, marks = [], traffic } }: Statements, trut
   // A probe does fail while its program starts.
   const isUnready = ({ object }: FaultMark): boolean =>
     cluster.pods.some(({ name, ready }) => name === object.name && !ready);
-  for (const mark of marks.filter(({ isPast, tone }) => !isPast && !tone))
+  for (const mark of marks.filter(({ isPast }) => !isPast))
     if (!isInjected(mark, truth) && !isUnready(mark)) yield `marks what works: ${mark.summary}`;
   const atDns = traffic?.visits.slice(-4).find(({ path, failure }) => failure && path.at(-1) === DNS_STATION);
   const hasOnlyProxyFaults = truth.faults.every(({ stops }) => stops?.startsWith('kube-proxy/'));

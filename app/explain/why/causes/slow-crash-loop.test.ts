@@ -20,7 +20,7 @@ test('between two restarts, a note has their count and the last reason, and is l
   expect(verdict).toBe('healthy');
   expect(summary).toMatch(/^Pod tunnel is not counted as unhealthy\. Note: .* 430 times.* after 12m \(OOMKilled/);
   const service = objectOf('Service', 'tunnel', { spec: { selector: { app: 'web' } } }, { namespace: 'kube-system' });
-  expect(await whyOver([pod, service]).warned()).toMatchObject([{ object: { kind: 'Pod' } }]);
+  expect((await whyOver([pod, service]).problemsWithLogs()).warned()).toMatchObject([{ object: { kind: 'Pod' } }]);
 });
 
 test.each([

@@ -1,24 +1,24 @@
 // The objects that get a card.
 
-import type { Health, ObjectDescription } from '../../../contracts/explain/health.ts';
+import type { ObjectDescription } from '../../../contracts/explain/health.ts';
 import type { SlotRow } from '../../../contracts/explain/wanted.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { podRef } from '../../diagram/subject.ts';
 import { wantedStatus } from '../../diagram/wanted-status.ts';
-import { drawnPods, type DrawnPod } from '../../diagram/workloads.ts';
+import { drawnPods } from '../../diagram/workloads.ts';
+import { briefOf, shownHealth } from '../../flagged.ts';
 import { isInScope } from '../../namespaces.ts';
+import type { Contents } from '../contents.ts';
 import { showsDetail } from '../details.ts';
-import { waitsInVain, type DrawnFlag } from '../flags.ts';
 import { isNamedBy } from '../identity.ts';
-import type { Tone } from '../item.ts';
+import { textToneOf } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
 import type { Caption } from '../typesetter.ts';
 import type { Card, Slot } from './card.ts';
 import { isPlainMap } from '../input.ts';
 
-const SLOT_ORDER: readonly Slot['state'][] = ['done', 'ready', 'waiting', 'failed', 'missing'];
+const SLOT_ORDER: readonly Slot['state'][] = ['done', 'ready', 'warning', 'waiting', 'failed', 'missing'];
 const MAX_SLOTS = 10_000;
-const TONES: Partial<Record<Health, Tone>> = { ready: 'ink', waiting: 'warn', terminating: 'warn', failed: 'bad' };
 
 /** An overlay's card takes the place of the plain one for the same object. */
 export function askedFor(sheet: Sheet): Card[] {
@@ -29,30 +29,23 @@ export function askedFor(sheet: Sheet): Card[] {
     const drawn = cards.get(record.id);
     cards.set(record.id, drawn ? { notes: record.notes ?? [], ...drawn } : record);
   }
-  const all = [...cards.values()].map((card) => withFlag(card, sheet.contents.flags.get(card.id)));
+  const all = [...cards.values()].map((card) => withFlag(card, sheet.contents));
   const namespaces = new Set(all.flatMap(({ ref }) => ref.namespace ?? []));
   return namespaces.size > 1 ? all.map(withNamespace) : all;
 }
 
-/** A card that admits trouble keeps its words. */
-function withFlag(card: Card, flag: DrawnFlag | undefined): Card {
-  const { state, status, notes = [] } = card;
+function withFlag(card: Card, { flags, marks }: Contents): Card {
+  const flag = flags.get(card.id);
   // A Pod's flag is on its figure.
-  if (!flag || card.ref.kind === 'Pod' || state === 'failed' || state === 'terminating') return card;
-  if (waitsInVain(state, flag)) {
-    const wordings = [...status.wordings, ...flag.caption.wordings];
-    return { ...card, state: 'failed', status: { ...status, wordings, tone: 'bad' }, spoken: flag.spoken };
-  }
-  if (state === 'waiting') return card;
-  const own = status.wordings.slice(0, 1);
-  return {
-    ...card,
-    state: flag.state,
-    status: flag.caption,
-    notes: [...own, ...notes],
-    spoken: flag.spoken,
-    emphasis: undefined,
-  };
+  if (!flag || card.ref.kind === 'Pod') return card;
+  const { status, notes = [] } = card;
+  const state = shownHealth(card.state, flag);
+  const shown = { ...card, state, spoken: flag.summary, emphasis: undefined };
+  const tone = textToneOf(state);
+  // A mark names the cause.
+  const brief = marks.has(card.id) ? undefined : briefOf(card.state, flag);
+  if (!brief) return { ...shown, status: { ...status, tone } };
+  return { ...shown, status: { wordings: [brief], tone }, notes: [...status.wordings.slice(0, 1), ...notes] };
 }
 
 function withNamespace(card: Card): Card {
@@ -64,7 +57,10 @@ function withNamespace(card: Card): Card {
 }
 
 function captionOf({ health, status, briefStatus }: ObjectDescription, ...shorter: string[]): Caption {
-  return { wordings: [status, briefStatus, ...shorter].flatMap((text) => text || []), tone: TONES[health] ?? 'muted' };
+  return {
+    wordings: [status, briefStatus, ...shorter].flatMap((text) => text || []),
+    tone: health === 'terminating' ? 'pending' : textToneOf(health),
+  };
 }
 
 /** Nearly every Pod has requests, so they are said only beside the overlay that draws them. */
@@ -77,9 +73,14 @@ function rulesShown(
 }
 
 function wantedCards({ contents, input, captions }: Sheet): Card[] {
-  const { wanted, featured, waits, marks } = contents;
+  const { wanted, featured, waits, marks, flags } = contents;
   // etcd knows nothing of power or cuts, only what was last reported.
   const pods = new Map(drawnPods({ pods: input.cluster.pods, parts: [] }).map((pod) => [pod.uid, pod]));
+  const slotOf = (uid: string): Slot => {
+    const pod = pods.get(uid);
+    if (!pod) return { state: 'waiting', version: undefined };
+    return { state: shownHealth(pod.health, flags.get(objectKey(podRef(pod)))), version: pod.version };
+  };
   const services = new Map(input.cluster.services.map((service) => [service.uid, service]));
 
   // Otherwise a status is stale for a moment only.
@@ -91,7 +92,7 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
     const id = objectKey(ref);
     const { clusterIP: address, externalAddress } = services.get(uid) ?? {};
     const mark = marks.get(id);
-    const said = mark ? { wordings: mark, tone: 'bad' as const } : captions.get(id);
+    const said = mark ? { wordings: mark, tone: 'pending' as const } : captions.get(id);
     const ready = rows.flatMap(({ podUids }) => podUids).filter((one) => pods.get(one)?.health === 'ready').length;
     const counts = replicas !== undefined && rows.length > 0 && state !== 'met' ? [`${ready}/${replicas} ready`] : [];
     const own = wantedStatus(ref.kind, view);
@@ -102,9 +103,9 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
     return {
       id,
       ref,
-      state: mark ? 'failed' : own.health,
+      state: own.health,
       status: said?.wordings.length ? said : captionOf(own, ...counts),
-      rows: cardRows(rows, pods),
+      rows: cardRows(rows, slotOf),
       notes: [
         ofService,
         externalAddress && `external address ${externalAddress}`,
@@ -120,18 +121,15 @@ function wantedCards({ contents, input, captions }: Sheet): Card[] {
 }
 
 /** The newest version comes first. A long history takes one row. */
-function cardRows(rows: readonly SlotRow[], pods: ReadonlyMap<string, DrawnPod>): Card['rows'] {
+function cardRows(rows: readonly SlotRow[], slotOf: (uid: string) => Slot): Card['rows'] {
   const kept = rows.filter(({ isKept }) => isKept);
   const labels = kept.length > 2 ? [`${kept.length} revisions`] : kept.map(({ label }) => label);
-  const active = rows.filter(({ isKept }) => !isKept).map((row) => ({ label: row.label, slots: slotsOf(row, pods) }));
+  const active = rows.filter(({ isKept }) => !isKept).map((row) => ({ label: row.label, slots: slotsOf(row, slotOf) }));
   return [...labels.map((label) => ({ label, slots: [], isKept: true })), ...active].reverse();
 }
 
-function slotsOf({ podUids, missing, version }: SlotRow, pods: ReadonlyMap<string, DrawnPod>): Slot[] {
-  const filled = podUids.map((uid): Slot => ({
-    state: pods.get(uid)?.health ?? 'waiting',
-    version: pods.get(uid)?.version,
-  }));
+function slotsOf({ podUids, missing, version }: SlotRow, slotOf: (uid: string) => Slot): Slot[] {
+  const filled = podUids.map(slotOf);
   const empty = Array.from({ length: Math.min(missing, MAX_SLOTS) }, (): Slot => ({ state: 'missing', version }));
   return [...filled, ...empty].sort((a, b) => SLOT_ORDER.indexOf(a.state) - SLOT_ORDER.indexOf(b.state));
 }

@@ -2,7 +2,7 @@
 import type { ObjectRef } from '../../../contracts/explain/object-ref.ts';
 import { right } from '../../diagram/geometry.ts';
 import { groupBy } from '../../diagram/group-by.ts';
-import type { Glyph, Item, TextRun } from '../item.ts';
+import type { Glyph, Item, TextRun, Tone } from '../item.ts';
 import { LINE, quiet, strong, type Caption, type Typesetter, type Words } from '../typesetter.ts';
 
 export type Slot = Pick<Glyph, 'state' | 'version'>;
@@ -45,6 +45,9 @@ const SHORT_KINDS: Readonly<Record<string, string>> = {
   PodDisruptionBudget: 'Budget',
 };
 
+/** For trouble whose words do not fit. */
+const LAST_RESORTS: Partial<Record<Tone, string>> = { bad: 'fails', warn: 'warning', pending: 'waits' };
+
 const kindOf = ({ kind }: ObjectRef): Words => quiet(SHORT_KINDS[kind] ?? kind);
 
 /** The kind and the name, and the status behind them if one of these wordings fits. */
@@ -68,13 +71,13 @@ function firstLine(
 export function foldedFace(card: Card, width: number, type: Typesetter): CardFace {
   const { title, aside } = firstLine(card, card.status, width, type);
   const { wordings, tone } = card.status;
-  if (aside.length > 0 || (tone !== 'bad' && tone !== 'warn'))
-    return { height: FOLDED_HEIGHT, texts: [...title, ...aside], glyphs: [] };
+  const lastResort = LAST_RESORTS[tone];
+  if (aside.length > 0 || !lastResort) return { height: FOLDED_HEIGHT, texts: [...title, ...aside], glyphs: [] };
   // Trouble matters more than the kind.
   const span = { ...PADDING, width: width - 2 * PADDING.x };
   const name = strong(type.shortened(card.ref.name, span.width / 2));
   const taken = type.width(name) + 4;
-  const trouble = { wordings: [...wordings, tone === 'bad' ? 'fails' : 'waits'], tone };
+  const trouble = { wordings: [...wordings, lastResort], tone };
   const status = type.caption(trouble, { ...span, x: span.x + taken, width: span.width - taken }, 'end');
   return { height: FOLDED_HEIGHT, texts: [...type.line([[name]], span), ...status], glyphs: [] };
 }

@@ -88,7 +88,7 @@ function facesOf(
   const named = [...(input.subject ?? []), ...(input.pinned ?? [])];
   const rankOf = ({ id, ref, state, isFeatured, rows, notes, emphasis }: Card): number => {
     const isNamed = (ref.kind !== 'Pod' || Boolean(notes?.length)) && isNamedBy(named, { target: ref });
-    const isInTrouble = state === 'waiting' || state === 'failed';
+    const isInTrouble = state === 'waiting' || state === 'warning' || state === 'failed';
     // An overlay's cards must not crowd out the app itself.
     const isWorkload = Boolean(rows?.length) && emphasis !== 'receded';
     return [

@@ -3,7 +3,9 @@ import type { DrawnNode } from '../../diagram/nodes.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { downWord, partInfo, shortTitle, stoppedInControlPlane } from '../../diagram/parts.ts';
 import { isCut, OUTSIDE, peersCutFrom } from '../../network-cuts.ts';
+import { shownHealth } from '../../flagged.ts';
 import { showsDetail } from '../details.ts';
+import { textToneOf } from '../item.ts';
 import type { Sheet } from '../sheet.ts';
 import type { Caption } from '../typesetter.ts';
 import { readingOf, titleOfReading } from '../../diagram/architecture.ts';
@@ -42,7 +44,11 @@ export function statusOf(node: DrawnNode, sheet: Sheet): NodeStatus {
   const wordings = [...joined, ...shorterCauses, ...reported];
   const said = { wordings, facts: all, trouble: troubles.join(' · ') };
   if (fault || (!node.ready && !node.isUnlisted)) return { ...said, tone: 'bad' };
-  return { ...said, tone: troubles.length > 0 ? 'warn' : 'ink' };
+  if (troubles.length === 0) return { ...said, tone: 'ink' };
+  // A cordon is a choice. Anything else here is a stopped agent or a condition that the node reports.
+  const isOnlyCordoned = said.trouble === 'cordoned' && reported.length === 1;
+  const flag = contents.flags.get(objectKey({ kind: 'Node', name }));
+  return { ...said, tone: textToneOf(shownHealth(isOnlyCordoned ? 'waiting' : 'warning', flag)) };
 }
 
 /** What is wrong with the machine itself, whether or not Kubernetes has noticed. */

@@ -2,7 +2,7 @@ import { right } from '../../diagram/geometry.ts';
 import { groupBy } from '../../diagram/group-by.ts';
 import { isSystemNamespace } from '../../namespaces.ts';
 import { TextBlock } from '../figure.ts';
-import { PLACES, type Glyph, type Item } from '../item.ts';
+import { PLACES, type Glyph, type Item, type Tone } from '../item.ts';
 import { arrangeSeat, isUpright, seatBox } from '../layout/grid.ts';
 import type { PlacedNode } from '../layout/nodes.ts';
 import type { Sheet } from '../sheet.ts';
@@ -44,10 +44,12 @@ function drawEmptySeat({ node, form, podArea }: PlacedNode, sheet: Sheet): void 
   if (face.texts?.length) sheet.add({ id: `no-pods/${node.name}`, shape: 'label', box, ...face });
 }
 
+const STATES: Partial<Record<Tone, Item['state']>> = { bad: 'failed', warn: 'warning', pending: 'waiting' };
+
 function drawNode({ node, box, power, form }: PlacedNode, status: NodeStatus, isOff: boolean, sheet: Sheet): void {
   const { type } = sheet;
   const { name } = node;
-  const state: Item['state'] = status.tone === 'bad' ? 'failed' : status.tone === 'warn' ? 'waiting' : undefined;
+  const state: Item['state'] = STATES[status.tone];
   sheet.add({
     id: `frame/node/${name}`,
     shape: 'frame',

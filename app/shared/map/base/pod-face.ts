@@ -97,7 +97,8 @@ export function podGlyphs(shape: Box, state: Health, containers: readonly Health
   const side = 2 * Math.round((size * shape.width) / 2);
   const cubes = at.map(([x, y], index): Glyph => ({
     kind: 'container',
-    state: containers[index],
+    // A warning is about the Pod, whose containers run.
+    state: containers[index] === 'warning' ? 'ready' : containers[index],
     x: shape.x + x * shape.width - side / 2,
     y: shape.y + y * shape.height - side / 2,
     width: side,
@@ -106,7 +107,7 @@ export function podGlyphs(shape: Box, state: Health, containers: readonly Health
   return [
     { kind: 'pod', state, ...shape },
     ...cubes,
-    ...(state === 'failed' || state === 'done' ? [badgeOn(shape, state)] : []),
+    ...(state === 'failed' || state === 'warning' || state === 'done' ? [badgeOn(shape, state)] : []),
   ];
 }
 

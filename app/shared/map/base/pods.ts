@@ -2,8 +2,8 @@ import { center, right } from '../../diagram/geometry.ts';
 import { groupBy } from '../../diagram/group-by.ts';
 import { objectKey } from '../../diagram/object-key.ts';
 import { podRef } from '../../diagram/subject.ts';
-import { asFault, waitsInVain } from '../flags.ts';
-import { PLACES } from '../item.ts';
+import { briefOf, shownHealth } from '../../flagged.ts';
+import { PLACES, textToneOf } from '../item.ts';
 import { arrangeSeat, isNamed } from '../layout/grid.ts';
 import type { Sheet } from '../sheet.ts';
 import { label, quiet, type Caption } from '../typesetter.ts';
@@ -38,21 +38,22 @@ export function drawPods(sheet: Sheet): void {
     const isStandIn = standIns.has(`${pod.namespace}/${pod.name}`);
     const wait = pod.isUnlisted ? undefined : contents.waits.get(objectKey(podRef(pod)));
     const mark = pod.isUnlisted ? undefined : contents.marks.get(objectKey(podRef(pod)));
-    const looksFine = pod.health === 'ready' && !(wait ?? mark);
-    const ofWhy = pod.isUnlisted || pod.kubectlSays ? undefined : contents.flags.get(objectKey(podRef(pod)));
-    const flag = looksFine ? ofWhy : undefined;
-    const ownState = (wait ?? mark) && pod.health === 'ready' ? 'waiting' : pod.health;
-    const isStuck = waitsInVain(ownState, ofWhy);
-    const state = isStuck ? 'failed' : (flag?.state ?? ownState);
+    // Where no kubelet can report, the figure shows what runs on the machine, and not the stored object.
+    const isStored = !pod.isUnlisted && !pod.kubectlSays && !contents.knownToRun.has(pod.uid);
+    const flag = isStored ? contents.flags.get(objectKey(podRef(pod))) : undefined;
+    const health = shownHealth(pod.health, flag);
+    const state = wait && health === 'ready' ? 'waiting' : health;
     const told = input.podNotes?.[pod.name];
     const own = told ? { ...notes.get(pod.id)!, first: [told], usual: [] } : notes.get(pod.id)!;
     const plain = captionsOf(pod, { wait, mark }, isStandIn ? { ...own, usual: ['stand-in'] } : own, sheet);
-    const usual = isStuck ? plain.map(asFault) : plain;
-    const isFailing = flag?.state === 'failed';
+    const tone = textToneOf(state);
+    const usual = flag ? plain.map((one) => (isOfStatus(one) ? { ...one, tone } : one)) : plain;
+    const brief = mark ? undefined : briefOf(pod.health, flag);
     // What an overlay or a step says of the Pod comes before a warning.
-    const place = !isFailing && (sheet.captions.has(pod.id) || told) ? 1 : 0;
-    const captions = flag ? usual.toSpliced(place, 0, flag.caption) : usual;
-    const drawn = isFailing || isStuck ? { ...pod, health: state } : pod;
+    const place = state !== 'failed' && (sheet.captions.has(pod.id) || told) ? 1 : 0;
+    const wordings = [brief ?? '', state === 'failed' ? 'fault' : state];
+    const captions = brief ? usual.toSpliced(place, 0, { wordings, tone, isBrief: true }) : usual;
+    const drawn = flag ? { ...pod, health } : pod;
     const hasNamesake = byName.get(pod.name)!.some(({ namespace }) => namespace !== pod.namespace);
     const spoken = captions.filter(({ wordings }) => wordings !== own.namespace).map(({ wordings }) => wordings[0]);
     const status = `${isStandIn ? 'Stand-in · ' : ''}${pod.status}`;
@@ -69,7 +70,7 @@ export function drawPods(sheet: Sheet): void {
           pod.kubectlSays && `kubectl says ${pod.kubectlSays}`,
           ...spoken,
           wait?.[0],
-          (isStuck ? ofWhy : flag)?.spoken,
+          flag?.summary,
         ]),
       ]
         .filter(Boolean)
@@ -88,6 +89,8 @@ export function drawPods(sheet: Sheet): void {
     });
   }
 }
+
+const isOfStatus = ({ tone }: Caption): boolean => tone === 'pending' || tone === 'bad';
 
 /** The wordings of a Pod's countdown, and of a fault that its status does not show. */
 type Alerts = Readonly<Record<'wait' | 'mark', readonly string[] | undefined>>;
@@ -109,8 +112,8 @@ function troublesOf(pod: TruePod, { wait, mark }: Alerts, said: Caption | undefi
   const { health, kubectlSays } = pod;
   const short = SHORT_STATUS.find(([pattern]) => pattern.test(pod.status))?.[1];
   const status = [pod.status, short ?? health, ...(health === 'failed' ? ['fails'] : [])];
-  const countdown: Caption[] = wait ? [{ wordings: wait, tone: 'warn', isBrief: true }] : [];
-  const cause: Caption[] = mark ? [{ wordings: mark, tone: 'warn', isBrief: true }] : [];
+  const countdown: Caption[] = wait ? [{ wordings: wait, tone: 'pending', isBrief: true }] : [];
+  const cause: Caption[] = mark ? [{ wordings: mark, tone: 'pending', isBrief: true }] : [];
   if (kubectlSays || pod.stillRuns) {
     const truth: Caption =
       health === 'failed' ? { wordings: status, tone: 'bad' } : { wordings: [pod.status], tone: 'good' };
@@ -119,14 +122,14 @@ function troublesOf(pod: TruePod, { wait, mark }: Alerts, said: Caption | undefi
   if (health === 'failed')
     return [
       { wordings: status, tone: 'bad' },
-      ...cause,
+      ...cause.map((one): Caption => ({ ...one, tone: 'bad' })),
       ...countdown.map((one): Caption => ({ ...one, tone: 'muted' })),
     ];
   if (said?.tone === 'bad') return [{ ...said, wordings: [...said.wordings, 'request fails', 'fails'] }];
   if (health === 'terminating' || health === 'done') return [{ wordings: status, tone: 'muted' }];
   if (wait) return countdown;
   if (mark) return cause;
-  return health === 'ready' ? [] : [{ wordings: status, tone: 'warn' }];
+  return health === 'ready' ? [] : [{ wordings: status, tone: 'pending' }];
 }
 
 function drawTray(sheet: Sheet): void {
@@ -163,8 +166,7 @@ function noteWhatKubectlSays({ contents, layout, tags }: Sheet): void {
       near: { x: right(box) + 70, y: box.y + box.height / 3 },
       place: PLACES.node(pod.node!),
       keepsOff: [...layout.nodes.values()].filter(({ node }) => node.name !== pod.node).map((other) => other.box),
-      hue: 'etcd',
-      lines: [label(`kubectl says ${pod.kubectlSays}`), quiet(`about ${whom}`), quiet(wait?.[0] ?? '', 'warn')],
+      lines: [label(`kubectl says ${pod.kubectlSays}`), quiet(`about ${whom}`), quiet(wait?.[0] ?? '', 'pending')],
     });
   }
 }

@@ -38,7 +38,7 @@ export function drawStore(cardsHeight: number, sheet: Sheet): Box {
   const state = items.get('etcd')?.state;
   sheet.add({ id: STORE, name: 'what you asked for', shape: 'frame', box, hue: 'etcd', state });
   if (!items.has('etcd')) {
-    const titles = [[strong(PLACES.asked, 'hue')], [strong('Asked for', 'hue')]];
+    const titles = [[strong(PLACES.asked)], [strong('Asked for')]];
     sheet.add({ id: 'store', shape: 'label', hue: 'etcd', ...storeTitle(titles, undefined, sheet) });
   }
   if (hasController) drawController(above, sheet);

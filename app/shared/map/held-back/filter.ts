@@ -32,6 +32,7 @@ export function filterMap(state: MapState): MapState {
     traffic: state.traffic && withoutReasons(state.traffic),
     request: state.request && withoutReason(state.request),
     marks: undefined,
+    flags: undefined,
     timers: state.timers && heldBack.includes('explanations') ? { ...state.timers, probes: [] } : state.timers,
     story: undefined,
     beat: undefined,

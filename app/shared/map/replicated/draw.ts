@@ -26,9 +26,9 @@ const LOOKS: Readonly<Record<InstanceStatus, Look>> = {
   ready: { word: 'ready', tone: 'muted' },
   running: { word: 'running', tone: 'muted' },
   embedded: { word: 'built in', tone: 'muted' },
-  alone: { word: 'no leader', tone: 'warn', state: 'waiting' },
-  electing: { word: 'electing', tone: 'warn', state: 'waiting' },
-  'not ready': { word: 'not ready', tone: 'warn', state: 'waiting' },
+  alone: { word: 'no leader', tone: 'warn', state: 'warning' },
+  electing: { word: 'electing', tone: 'pending', state: 'waiting' },
+  'not ready': { word: 'not ready', tone: 'warn', state: 'warning' },
   stopped: { word: 'stopped', tone: 'bad', state: 'stopped' },
   crashing: { word: 'crashing', tone: 'bad', state: 'stopped' },
   failing: { word: 'failing', tone: 'bad', state: 'stopped' },
@@ -56,7 +56,7 @@ function instanceItem(instance: Instance, sheet: Sheet): Item {
   const styled = tone === 'ink' ? label : quiet;
   if (!isSaidInHeader) block.line([word, LOOKS[instance.status].word].map((text) => [styled(text, tone)]));
   const face = block.face({ kind: kind === 'etcd' ? 'disk' : 'sphere', state });
-  const mark = state === 'stopped' ? 'failed' : state === 'waiting' && state;
+  const mark = state === 'stopped' ? 'failed' : (state === 'waiting' || state === 'warning') && state;
   return {
     id,
     shape: 'component',

@@ -698,6 +698,11 @@ export class Engine implements ContainerRuntime, Component {
       .join('');
   }
 
+  /** Undefined: the runtime does not answer, or has removed the container. */
+  logLines(containerId: string): readonly LogLine[] | undefined {
+    return this.refusal ? undefined : this.#containers.get(containerId)?.logs.lines;
+  }
+
   containerLogs(containerId: string, options: { follow: boolean; signal: AbortSignal }): AsyncIterable<LogLine> {
     return this.#container(containerId).logs.read(options);
   }

@@ -1,4 +1,4 @@
-import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
+import type { ContainerStatus, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { newBadRequest } from '../../machinery/errors.ts';
 
 const WAITING: Readonly<Record<string, string>> = {
@@ -6,25 +6,31 @@ const WAITING: Readonly<Record<string, string>> = {
   ImagePullBackOff: 'trying and failing to pull image',
 };
 
-/**
- * The container whose log is meant, `containerd://…`, by what the Pod's status says: the runtime may have removed it meanwhile,
- * as it does with the one before the last that ended. Throws when there is none. models pkg/kubelet: validateContainerLogStatus
- */
-export function loggedContainer({ metadata, status }: Stored<Pod>, name: string, previous: boolean): string {
-  const known = [
+const statusOf = ({ status }: Stored<Pod>, name: string): ContainerStatus | undefined =>
+  [
     ...(status?.containerStatuses ?? []),
     ...(status?.initContainerStatuses ?? []),
     ...(status?.ephemeralContainerStatuses ?? []),
   ].find((candidate) => candidate.name === name);
-  const container = `container ${JSON.stringify(name)} in pod ${JSON.stringify(metadata.name)}`;
-  const { running, terminated, waiting } = known?.state ?? {};
+
+/**
+ * The container whose log is meant, `containerd://…`, by what the Pod's status says: the runtime may have removed it meanwhile,
+ * as it does with the one before the last that ended. models pkg/kubelet: validateContainerLogStatus
+ */
+export function loggedContainerId(pod: Stored<Pod>, name: string, previous: boolean): string | undefined {
+  const known = statusOf(pod, name);
   const last = known?.lastState?.terminated?.containerID;
-  if (previous) {
-    if (!last) throw newBadRequest(`previous terminated ${container} not found`);
-    return last;
-  }
-  const id = running ? known?.containerID : terminated?.containerID || last;
+  if (previous) return last;
+  return known?.state?.running ? known.containerID : known?.state?.terminated?.containerID || last;
+}
+
+/** As {@link loggedContainerId}. @throws the kubelet's reason when there is none */
+export function loggedContainer(pod: Stored<Pod>, name: string, previous: boolean): string {
+  const id = loggedContainerId(pod, name, previous);
   if (id) return id;
+  const container = `container ${JSON.stringify(name)} in pod ${JSON.stringify(pod.metadata.name)}`;
+  if (previous) throw newBadRequest(`previous terminated ${container} not found`);
+  const { terminated, waiting } = statusOf(pod, name)?.state ?? {};
   if (terminated) throw newBadRequest(`${container} is terminated`);
   const reason = waiting?.reason ?? 'ContainerCreating';
   throw newBadRequest(`${container} is waiting to start: ${WAITING[reason] ?? reason}`);

@@ -33,7 +33,7 @@ function identityOf(id: string, state: ComponentState, place: string): Omit<Item
     place,
     target: id,
     hue: kindOf(id),
-    state: state.isOpen ? 'waiting' : state.presence === 'unseen' ? 'idle' : STATES[state.presence],
+    state: state.isOpen ? 'warning' : state.presence === 'unseen' ? 'idle' : STATES[state.presence],
   };
 }
 
@@ -48,7 +48,7 @@ export function componentItem(id: string, box: Box, arrangement: Arrangement, pl
   if (!isAgent) block.caption(captionOf(state));
   const face = block.face({ kind: kindOf(id) === 'etcd' ? 'disk' : 'sphere', state: item.state });
   const isMarked = item.state === 'failed' || ((item.state === 'stopped' || state.isOpen) && face.figure.width >= 20);
-  const badges = isMarked ? [badgeOn(face.figure, state.isOpen ? 'waiting' : 'failed')] : [];
+  const badges = isMarked ? [badgeOn(face.figure, state.isOpen ? 'warning' : 'failed')] : [];
   return { ...item, box, ...face, glyphs: [...face.glyphs, ...badges] };
 }
 

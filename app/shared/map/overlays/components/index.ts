@@ -107,7 +107,7 @@ function drawAgents(placed: PlacedNode, sheet: Sheet): void {
         id: `open/${id}`,
         near: center(box),
         place,
-        state: 'waiting',
+        state: 'warning',
         lines: [quiet(captions[0]!, 'warn')],
       });
   }

@@ -27,7 +27,7 @@ const HEALTH: Readonly<Record<string, Health>> = {
 const OUTSIDE_HEIGHT = 80;
 
 const healthOf = (status: string): Health => HEALTH[status] ?? 'failed';
-const toneOf = (state: Health): Tone => (state === 'failed' ? 'bad' : state === 'waiting' ? 'warn' : 'ink');
+const toneOf = (state: Health): Tone => (state === 'failed' ? 'bad' : state === 'waiting' ? 'pending' : 'ink');
 const volumeId = ({ name }: VolumeView): string => objectKey({ kind: 'PersistentVolume', name });
 const podIds = ({ pods, claim }: StorageChain): string[] => pods.map((name) => `pod/${claim?.namespace}/${name}`);
 

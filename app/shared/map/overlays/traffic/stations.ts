@@ -80,7 +80,7 @@ function captionOf(station: Station, flow: Flow, { input }: Sheet): Caption {
       wordings: sent > 0 && byPod[title] ? [counted(byPod[title], 'request'), `${byPod[title]} req.`] : [],
       tone: 'muted',
     };
-  const tone = health === 'failed' ? 'bad' : health === 'waiting' || station.isLeftOut ? 'warn' : 'muted';
+  const tone = health === 'failed' ? 'bad' : health === 'waiting' || station.isLeftOut ? 'pending' : 'muted';
   if (role !== 'rules' || health !== 'none') return { wordings: [detail], tone };
   const writer = writerOfRules(input.cluster.architecture);
   return { wordings: writer ? [`by ${writer}`] : [], tone };
