@@ -77,6 +77,11 @@ it.each([
     'Pod `job` is not ready (ImagePullBackOff).',
     'The Pod is not ready.',
   ],
+  [
+    { absent: { kind: 'Deployment', spec: { template: { spec: { containers: [{ image: 'nginx:1.26' }] } } } } },
+    'Deployment `web` has `image: nginx:1.26`.',
+    'At least one Deployment does not meet this.',
+  ],
   [{ cel: "!pods.exists(p, named(p, 'default', 'job'))" }, 'Pod `job` still exists.', 'The Pod still exists.'],
   [
     { cel: 'pods.all(p, ready(p))' },

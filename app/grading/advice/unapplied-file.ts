@@ -67,7 +67,9 @@ async function pendingManifest(
   if (candidates.length === 0) return undefined;
   const written = candidates.flatMap(({ reading }) => reading.definitions.map(({ object }) => object));
   const concerns = await Promise.all(open.map((failed) => concernsOf(failed, written, context)));
-  const standings = (await Promise.all(candidates.map((file) => standingsOf(file, concerns.flat(), context)))).flat();
+  // One file with a kind that cannot be listed must not silence the advice on the others.
+  const ofFiles = candidates.map((file) => standingsOf(file, concerns.flat(), context).catch(() => []));
+  const standings = (await Promise.all(ofFiles)).flat();
   const failing = new Map(open.map((failed, index) => [failed, concerns[index]!]));
   const inquiry = { ...stepFiles, uses, otherSteps: stepFiles.otherSteps.map(fileUsesOf), failing, standings };
   candidates.sort((one, other) => Number(other.isEdited) - Number(one.isEdited) || byLikelihood(one, other));

@@ -31,6 +31,8 @@ export interface Reading {
   readonly unreadable: readonly Unreadable[];
   /** The manifests with a document that lacks its version, kind or name. */
   readonly incomplete?: readonly string[];
+  /** The files that a kustomization reads, with itself. */
+  readonly uses?: readonly string[];
 }
 
 export interface ManifestFolder {
@@ -55,7 +57,6 @@ export function byObject(definitions: readonly Definition[], defaultNamespace: s
 
 interface Kustomization extends Reading {
   readonly file: string;
-  /** The files that it reads, with itself. */
   readonly uses: readonly string[];
 }
 

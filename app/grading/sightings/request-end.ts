@@ -108,8 +108,9 @@ const GATEWAY_ERRORS = [502, 504];
 const isProxy = (pod: Stored<Pod> | undefined): boolean => pod?.metadata.namespace === PROXY_NAMESPACE;
 
 /** Who gave an error response. @param reached the Pod at the end of each connection that was made */
-export function whoAnswered(reached: readonly (Stored<Pod> | undefined)[], status: number): string | undefined {
-  const [first, ...onward] = reached;
+function whoAnswered(reached: readonly (Stored<Pod> | undefined)[], status: number): string | undefined {
+  // A load balancer in front of the cluster only hands the connection on.
+  const [first, ...onward] = reached.slice(reached.findIndex(Boolean));
   if (!first || !isProxy(first)) return first && `That response came from the app, ${nameOf(first)}.`;
   if (onward.length === 0) return 'That response came from the proxy, and the request reached no app.';
   const [app] = onward;

@@ -12,11 +12,12 @@ export interface Candidate extends WrittenFile {
   readonly sending?: Sending | undefined;
   /** It is the very file that the step asks to apply. */
   readonly isOwn: boolean;
+  /** Kustomize or Helm reads it. It is never named, but it can be the original of a copy. */
+  readonly isInput?: boolean;
 }
 
 const isKustomization = ({ path }: WrittenFile): boolean => isKustomizationName(posix.basename(path));
 
-/** Without the files that are input for Kustomize or Helm, unless the step applies one as it is. */
 function manifestsAmong(files: readonly WrittenFile[], { sendings, mentioned }: FileUses): Candidate[] {
   const roots = files.filter((file) => isKustomization(file) || posix.basename(file.path) === 'Chart.yaml');
   const rendered = roots.map(({ path }) => posix.dirname(path));
@@ -24,8 +25,8 @@ function manifestsAmong(files: readonly WrittenFile[], { sendings, mentioned }: 
     const { path, text } = file;
     const sending = sendings.find((one) => one.as === 'manifest' && isSentWith(path, one.path));
     const isInput = rendered.some((folder) => isWithin(path, folder) || isSentWith(path, folder));
-    if (!isManifestName(path) || !/^\W*(apiVersion|kind)\b/m.test(text) || (isInput && sending?.path !== path))
-      return [];
+    if (!isManifestName(path) || !/^\W*(apiVersion|kind)\b/m.test(text)) return [];
+    if (isInput && sending?.path !== path) return { ...file, isOwn: false, isInput };
     return { ...file, sending, isOwn: sending !== undefined && (sending.path === path || mentioned.includes(path)) };
   });
 }

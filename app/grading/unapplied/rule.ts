@@ -1,5 +1,6 @@
 // The one rule that decides which file may be named, for which of its objects, and beside which check.
 import { posix } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { subjectOf, type Subject } from '../advice/subjects.ts';
 import { keyOf } from '../manifests/read-manifests.ts';
 import { lastApplied } from '../manifests/writers.ts';
@@ -37,7 +38,7 @@ export function mayBeNamed(file: Candidate, inquiry: Inquiry): boolean {
   const undoesFault = ({ definition, resource, namespace, live, overwritten }: Standing): boolean =>
     faulted.includes([resource, namespace, definition.object.metadata.name].join('/')) &&
     (!live || overwritten.length > 0);
-  if (standings.some((one) => one.file === file && undoesFault(one))) return false;
+  if (file.isInput || standings.some((one) => one.file === file && undoesFault(one))) return false;
   if (file.sending) return file.isEdited || !inquiry.hidesFault;
   // It is for another command, such as a pipeline, a deletion or a copy to a node.
   if (isAmong(uses.mentioned) && !isAmong(uses.checked)) return false;
@@ -52,12 +53,16 @@ export function mayBeNamed(file: Candidate, inquiry: Inquiry): boolean {
 function isSuperseded(standing: Standing, { standings }: Inquiry): boolean {
   const { file, definition, namespace } = standing;
   if (file.isOwn && file.isEdited) return false;
+  const isCopyOf = (one: Standing): boolean => isDeepStrictEqual(one.definition.object, definition.object);
   const rivals = standings
-    .filter((one) => one.file !== file && one.namespace === namespace)
+    .filter((one) => one.file !== file && !file.reading.uses?.includes(one.file.path))
+    .filter((one) => one.namespace === namespace || (!file.sending && isCopyOf(one)))
     .filter((one) => keyOf(one.definition.object) === keyOf(definition.object))
     // An export agrees with the cluster without having been applied.
     .filter((one) => !(isExport(one) && agrees(one)));
   return rivals.some((rival) => {
+    // Copying a file is no edit.
+    if (file.isEdited && !file.sending && !rival.file.isEdited && isCopyOf(rival)) return true;
     const order = byLikelihood(rival.file, file);
     // kubectl applies a folder in the order of the names.
     const overwrites = file.sending !== undefined && rival.file.sending === file.sending && rival.file.path > file.path;
