@@ -149,6 +149,22 @@ export interface Mark extends Moment {
   readonly what: string;
   /** A cut or a machine's power changed, which makes no revision. `what` is then a phrase: `powered off worker-1`. */
   readonly isFault?: boolean;
+  /** A command in a container or on a node, during which files or a server's data changed: `exec web: rm /data/old`. */
+  readonly isCommand?: boolean;
+  /** The name of its {@link NamedMoment}. */
+  readonly name: string;
+}
+
+/** One of the moments of a revision. There are several after a restore of etcd, or if a change made no revision. */
+export interface NamedMoment extends Moment {
+  /** Its place in the timeline, for a {@link Destination}. */
+  readonly entry: number;
+  /** `562.2` is the second moment of revision 562. */
+  readonly fullName: string;
+  /** The bare revision for one of them, and the full name for the others. */
+  readonly name: string;
+  /** 2 if etcd had reached this revision for the second time. */
+  readonly occurrence: number;
 }
 
 export interface SnapshotView extends Moment {
@@ -160,8 +176,9 @@ export interface SnapshotView extends Moment {
   readonly automatic: boolean;
 }
 
-/** A revision, a time (the last moment not after it), or a snapshot by its name or id. */
-export type Destination = { readonly revision: number } | { readonly at: number } | { readonly snapshot: string };
+/** A revision (its last moment), a time (the last moment not after it), an entry of the timeline, or a snapshot by its name or id. */
+export type Destination =
+  { readonly revision: number } | { readonly at: number } | { readonly entry: number } | { readonly snapshot: string };
 
 /**
  * The past: what it was, and the way back. Going somewhere replaces the whole cluster, its clock and its machines too; the
@@ -172,6 +189,10 @@ export interface SnapshotsCapability {
   readonly span: { readonly first: Moment; readonly last: Moment };
   /** What was done in that time, oldest first. */
   marks(): readonly Mark[];
+  /** Oldest first. Empty if the history does not have the revision. */
+  momentsOfRevision(revision: number): readonly NamedMoment[];
+  /** Those of these moments that their revision still leads to, because no later restore of etcd uses it again. */
+  withOwnRevision<T extends Moment>(moments: readonly T[]): T[];
   list(): readonly SnapshotView[];
   /** The list of snapshots changed. */
   readonly onDidChange: Event<void>;

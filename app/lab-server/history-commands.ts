@@ -1,4 +1,4 @@
-import type { Cluster, Destination, SnapshotsCapability } from '../cluster/cluster.ts';
+import type { Cluster, Destination, NamedMoment, SnapshotsCapability } from '../cluster/cluster.ts';
 import { gitStaysNote } from '../cluster/past/git-stays.ts';
 import type { LabCommand } from './command.ts';
 
@@ -16,7 +16,7 @@ export const historyCommand: LabCommand = {
     const lines = snapshots
       .marks()
       .slice(-HISTORY_LINES)
-      .map((mark) => `${timeOf(mark.at)}  ${String(mark.revision).padStart(8)}  ${mark.what}`);
+      .map((mark) => `${timeOf(mark.at)}  ${mark.name.padStart(8)}  ${mark.what}`);
     return [
       `${'TIME'.padEnd(19)}  REVISION  WHAT`,
       ...lines,
@@ -33,10 +33,13 @@ export const backCommand: LabCommand = {
   async run([to], { cluster }) {
     const snapshots = past(cluster);
     if (to === undefined) throw new Error('usage: lab back REVISION, 5m, SNAPSHOT or undo');
-    const { at, revision } = await snapshots.goTo(destination(to, snapshots), new AbortController().signal);
+    const named = namedMoment(to, snapshots);
+    const reuse = named && reuseNote(to, named, snapshots);
+    const target = named ? { entry: named.entry } : destination(to, snapshots);
+    const { at, revision } = await snapshots.goTo(target, new AbortController().signal);
     const arrival = `The cluster is at revision ${revision} again, ${timeOf(at)}. To return, run: lab back undo`;
     const note = to !== 'undo' && gitStaysNote(cluster);
-    return note ? `${arrival}\n${note}` : arrival;
+    return [arrival, reuse, note].filter(Boolean).join('\n');
   },
 };
 
@@ -78,6 +81,28 @@ function past(cluster: Cluster): SnapshotsCapability {
 
 const timeOf = (at: number): string => new Date(at).toISOString().slice(0, 19).replace('T', ' ');
 const UNITS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000 };
+
+/** `562` or `562.1`. Undefined for any other text, and for a revision that is not in the history. */
+function namedMoment(to: string, snapshots: SnapshotsCapability): NamedMoment | undefined {
+  const [, revision, part] = /^(\d+)(\.\d+)?$/.exec(to) ?? [];
+  if (revision === undefined) return undefined;
+  if (part && snapshots.list().some(({ name }) => name === to)) return undefined;
+  const moments = snapshots.momentsOfRevision(Number(revision));
+  const wanted = `${Number(revision)}${part ?? ''}`;
+  const found = moments.find(({ name, fullName }) => name === wanted || fullName === wanted);
+  if (found || !part) return found;
+  throw new Error(`${to} is neither a snapshot nor a moment of the history. To list the moments, run: lab history`);
+}
+
+/** A bare revision may have been meant for the other side of a restore. */
+function reuseNote(to: string, chosen: NamedMoment, snapshots: SnapshotsCapability): string | undefined {
+  const others = snapshots
+    .momentsOfRevision(chosen.revision)
+    .filter(({ occurrence }) => occurrence !== chosen.occurrence);
+  if (to === chosen.fullName || others.length === 0) return undefined;
+  const list = others.map(({ fullName, at }) => `${fullName} (${timeOf(at)})`).join(', ');
+  return `Because etcd was restored, it has had this revision more than once. This is ${chosen.fullName}, and not ${list}.`;
+}
 
 /** `1234`, `5m`, `undo`, or a snapshot's name. */
 function destination(to: string, snapshots: SnapshotsCapability): Destination {

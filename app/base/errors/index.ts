@@ -48,10 +48,20 @@ export function toErrorData(error: unknown): ErrorData {
     const code = systemCode(error);
     const trouble = code === undefined ? undefined : TROUBLES[code];
     if (trouble)
-      return strip({ code: trouble.code, message: `${trouble.message}.`, remedy: trouble.remedy, stack: error.stack });
+      return strip({
+        code: trouble.code,
+        message: `${trouble.message}${placeOf(error)}.`,
+        remedy: trouble.remedy,
+        stack: error.stack,
+      });
     return strip({ code: code ?? 'unexpected', message: error.message, stack: error.stack });
   }
   return { code: 'unexpected', message: String(error) };
+}
+
+/** A full disk is the same everywhere, but whoever has to grant a right needs to know where. */
+function placeOf({ code, path }: NodeJS.ErrnoException): string {
+  return path && (code === 'EROFS' || code === 'EACCES') ? ` at ${path}` : '';
 }
 
 function systemCode(error: Error): string | undefined {

@@ -89,10 +89,10 @@ export class JourneyStore implements Disposable {
   }
 
   /** The commands that changed something and can be replayed, oldest first. */
-  changes(): { command: string; frames: readonly Frame[] }[] {
+  changes(): { command: string; at: number; frames: readonly Frame[] }[] {
     return this.#history.journeys.all
       .filter(({ effect }) => effect === 'changed')
-      .map(({ command, frames }) => ({ command, frames: frames.all }))
+      .map(({ command, at, frames }) => ({ command, at, frames: frames.all }))
       .filter(({ frames }) => frames.length > 0);
   }
 

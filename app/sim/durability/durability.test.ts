@@ -10,7 +10,7 @@ import { MemoryStore } from '../etcd/memory-store.ts';
 import type { Op } from '../etcd/store.ts';
 import { openDataFolder, type DataFolder } from './data-folder.ts';
 import { etcdContent, type Image } from './image.ts';
-import { Timeline } from './timeline.ts';
+import { Timeline, type Past } from './timeline.ts';
 
 let folder: string;
 let opened: DataFolder[];
@@ -88,6 +88,59 @@ describe('a data folder', () => {
       ),
       { numRuns: 40 },
     );
+  });
+
+  it('keeps the whole history through any sequence of rewinds, undoing and stops, in few segments (property)', async () => {
+    const action = fc.tuple(fc.constantFrom('write', 'write', 'back', 'undo', 'flush', 'reopen'), fc.nat());
+    const linesOf = ({ base, entries }: Past): unknown[] => [
+      contents(base),
+      entries.map(({ seq, mark }) => [seq, mark]),
+    ];
+    await fc.assert(
+      fc.asyncProperty(fc.array(action, { minLength: 10, maxLength: 30 }), async (actions) => {
+        rmSync(folder, { recursive: true });
+        let data = open();
+        let left: { image: Image; past: Past } | undefined;
+        for (const [index, [kind, number]] of [...actions, ['reopen', 0] as const].entries()) {
+          const { timeline } = data;
+          const present = { image: timeline.imageAt(), past: timeline.past };
+          if (kind === 'write') {
+            const store = new MemoryStore(
+              (batch) => (timeline.record(batch, `write ${index}`), []),
+              etcdContent(present.image),
+            );
+            store.txn({ compare: [], success: [put('a', String(number))] }, []);
+          } else if (kind === 'flush') await timeline.whenSafe();
+          else if (kind === 'reopen') {
+            await close(data);
+            data = open();
+            expect([linesOf(data.timeline.past), data.notes]).toEqual([linesOf(present.past), []]);
+            expect(contents(data.timeline.imageAt())).toEqual(contents(present.image));
+          } else {
+            if (kind === 'undo' && left) timeline.startFrom(left.image, left.past);
+            else timeline.goBackTo(Math.max(0, timeline.last.seq - (number % 3)));
+            left = present;
+          }
+        }
+        await close(data);
+        expect(readdirSync(folder).filter((name) => name.includes('.log')).length).toBeLessThanOrEqual(4);
+      }),
+      { numRuns: 30, seed: 1 },
+    );
+  });
+
+  it('keeps a segment for as long as the history reaches into it', async () => {
+    const data = open(200);
+    for (let number = 0; number < 30; number++) {
+      data.timeline.put('/sim/x', { text: 'x'.repeat(300), number });
+      await data.timeline.whenSafe();
+    }
+    await close(data);
+    const again = open(200);
+    expect(again.timeline.entries).toHaveLength(30);
+    again.timeline.startFrom(again.timeline.imageAt());
+    await close(again);
+    expect(readdirSync(folder).filter((name) => name.endsWith('.log'))).toHaveLength(4);
   });
 
   it('goes on after a write that was cut off, and says so', async () => {
@@ -193,6 +246,25 @@ describe('a data folder', () => {
 });
 
 describe('Timeline', () => {
+  it('saves the other disks when one fails, and is not safe until that one is saved too', async () => {
+    const timeline = new Timeline({ startAt: 0 });
+    let isBroken = true;
+    for (const name of ['first', 'broken', 'last']) {
+      const save = (): void => {
+        if (name === 'broken' && isBroken) throw new Error('cannot be saved');
+        timeline.put(`/sim/${name}`, {});
+      };
+      timeline.saveBeforeNextEntry({ kind: 'files', save });
+    }
+    storeOn(timeline).txn({ compare: [], success: [put('a', 'one')] }, []);
+    const keys = (): string[] => [...timeline.imageAt().items.keys()];
+    expect(keys()).toEqual(['/sim/first', '/sim/last', 'a']);
+    await expect(timeline.whenSafe()).rejects.toThrow('cannot be saved');
+    isBroken = false;
+    await timeline.whenSafe();
+    expect(keys()).toContain('/sim/broken');
+  });
+
   it('goes back, forgets the future that it left, and comes back to a state that was kept', () => {
     let now = 0;
     const timeline = new Timeline({ startAt: now, remembered: 10 });

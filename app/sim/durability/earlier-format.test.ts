@@ -88,7 +88,7 @@ it('keeps the databases of format 3 usable, says so once, and still knows their 
   expect(await visit(folder, (timeline) => timeline.goBackTo(timeline.first.seq))).toMatchObject({ answers });
 }, 60_000);
 
-it.each([4, FORMAT])('opens the sample of format %i, which gets no old rule', async (format) => {
+it.each([4, 5, FORMAT])('opens the sample of format %i, which gets no old rule', async (format) => {
   const { folder } = unpack(format);
   expect(await visit(folder)).toEqual({ answers: [`18\nformat ${format}\n`, `format ${format}\n`], notices: [] });
 });

@@ -1,6 +1,6 @@
 import { bytesAtRest } from '../etcd/store.ts';
 import { crc32 } from 'node:zlib';
-import { StoredBytes, type Entry, type Image, type Item, type Step } from './image.ts';
+import { StoredBytes, type CommandMark, type Entry, type Image, type Item, type Step } from './image.ts';
 
 /**
  * How a log lies on disk: frames, each written whole by one write and flushed before the next one begins.
@@ -37,6 +37,7 @@ type Head =
         revision: number,
         steps: readonly ItemHead[],
         mark: string | null,
+        command?: CommandMark,
       ])[];
     };
 
@@ -50,7 +51,7 @@ export interface Label {
 }
 
 /** All formats have the same frames. A higher one marks states that earlier versions would misread. */
-export const FORMAT = 5;
+export const FORMAT = 6;
 
 export const isReadable = ({ format }: Begin): boolean => format >= 1 && format <= FORMAT;
 
@@ -89,13 +90,10 @@ export function encodeEntries(entries: readonly Entry[]): Buffer {
   return frame(
     {
       type: 'entries',
-      entries: entries.map(({ seq, at, revision, steps, mark }) => [
-        seq,
-        at,
-        revision,
-        steps.map((step) => headOf(step, values)),
-        mark ?? null,
-      ]),
+      entries: entries.map(({ seq, at, revision, steps, mark, command }) => {
+        const head = [seq, at, revision, steps.map((step) => headOf(step, values)), mark ?? null] as const;
+        return command ? [...head, command] : head;
+      }),
     },
     values,
   );
@@ -219,12 +217,13 @@ function decode(payload: Buffer): Frame {
     return { type: 'items', items: head.items.map((one) => item(one) as readonly [string, Item]) };
   return {
     type: 'entries',
-    entries: head.entries.map(([seq, time, revision, steps, mark]) => ({
+    entries: head.entries.map(([seq, time, revision, steps, mark, command]) => ({
       seq,
       at: time,
       revision,
       steps: steps.map(item),
       ...(mark === null ? {} : { mark }),
+      ...(command && { command }),
     })),
   };
 }

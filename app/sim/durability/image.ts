@@ -19,6 +19,15 @@ export interface Entry {
   readonly steps: readonly Step[];
   /** What somebody did, where it was somebody. */
   readonly mark?: string;
+  /** The learner's command during which these files changed. */
+  readonly command?: CommandMark;
+}
+
+export interface CommandMark {
+  /** The same in all entries of one command. */
+  readonly id: number;
+  /** `exec web: rm /data/old` */
+  readonly text: string;
 }
 
 /** Everything that a cluster is made of, at one moment. */

@@ -22,6 +22,8 @@ export interface Segment {
   readonly stateBytes: number;
   /** An earlier version wrote it, and would misread what this one appends. */
   readonly hasOlderFormat?: boolean;
+  /** The moment at which it joins the history of the segments before it. Undefined: it needs none of them. */
+  readonly joinsAt?: number | undefined;
 }
 
 export interface ReadLog {
@@ -105,12 +107,13 @@ function interpret(folder: string, segments: readonly LoadedSegment[], saved: Sa
   return {
     past,
     notes,
-    segments: segments.map(({ number, path: file, size, stateBytes, hasOlderFormat = false }) => ({
+    segments: segments.map(({ number, path: file, size, stateBytes, hasOlderFormat = false, begin }) => ({
       number,
       path: file,
       size,
       stateBytes,
       hasOlderFormat,
+      joinsAt: begin?.joins ? begin.seq : undefined,
     })),
   };
 }

@@ -4,7 +4,8 @@ import type { Clock } from '../../base/clock/index.ts';
 import { encodeBegin, encodeEntries, encodeItems } from './frames.ts';
 import type { Entry, Image } from './image.ts';
 import { segmentName, type Segment } from './log-folder.ts';
-import type { Recorder } from './timeline.ts';
+import type { Past, Recorder } from './timeline.ts';
+import { replacePath } from '../../base/files/replace.ts';
 import { syncFolder } from '../../base/files/sync-folder.ts';
 import { writePosition } from './saved-position.ts';
 
@@ -15,7 +16,10 @@ const GROUP = 256;
 const RETRY_MS = 1_000;
 /** A segment with as much of entries, and more of them than of state, is followed by a new one. */
 const SEGMENT_BYTES = 8 << 20;
+/** Older segments are kept only while the history reaches into them. */
 const SEGMENTS_KEPT = 4;
+/** A segment has this ending until its beginning is complete. */
+const UNFINISHED = '.part';
 
 export interface LogWriterOptions {
   readonly folder: string;
@@ -38,6 +42,8 @@ interface Start {
   readonly image: Image;
   /** It is a moment of the line so far, whose past stays known. */
   readonly joins: boolean;
+  /** The history after the image, if it is written again. */
+  readonly entries?: readonly Entry[];
   /** Entries that it makes needless. */
   readonly upTo: number;
 }
@@ -92,10 +98,30 @@ export class LogWriter implements Recorder {
     this.#run();
   }
 
-  startFrom(image: Image, joins: boolean): void {
+  startFrom(image: Image, joins: boolean, past?: Past): void {
+    const upTo = this.#appended;
+    this.#start =
+      past && !(joins && this.#canJoin(image))
+        ? { image: past.base, entries: past.entries, joins: false, upTo }
+        : { image, joins, upTo };
     this.#queue = [];
-    this.#start = { image, joins, upTo: this.#appended };
     this.#run();
+  }
+
+  /**
+   * Whether the segments lead to this moment. Each rewind adds one with the whole state, so after a few it is time to write the
+   * history again as one.
+   */
+  #canJoin({ seq }: Image): boolean {
+    const isWritten = !this.#start && (this.#queue[0]?.seq ?? Infinity) > seq;
+    return isWritten && this.#segments.length - this.#firstNeeded() < SEGMENTS_KEPT;
+  }
+
+  /** The index of the segment in which the history begins. */
+  #firstNeeded(): number {
+    const oldestSeq = this.#options.oldestSeq();
+    const index = this.#segments.findLastIndex(({ joinsAt }) => joinsAt === undefined || joinsAt <= oldestSeq);
+    return Math.max(0, index);
   }
 
   /** Resolves when all that was appended so far is on the disk. Rejects with what the disk says while it refuses. */
@@ -223,29 +249,36 @@ export class LogWriter implements Recorder {
   }
 
   /** A new segment: the whole state first. The old one stays the newest until this one is complete. */
-  async #begin({ image, joins }: Pick<Start, 'image' | 'joins'>): Promise<void> {
+  async #begin({ image, joins, entries = [] }: Omit<Start, 'upTo'>): Promise<void> {
     const number = (this.#segments.at(-1)?.number ?? 0) + 1;
     const place = path.join(this.#options.folder, segmentName(number));
     const before = { file: this.#file, size: this.#size };
-    this.#file = await this.#open(place, 'w', 0o600);
+    this.#file = await this.#open(place + UNFINISHED, 'w', 0o600);
     this.#size = 0;
+    let stateBytes: number;
     try {
       await this.#append(encodeBegin(image, joins));
       const items = [...image.items];
       for (let at = 0; at < items.length; at += GROUP) await this.#append(encodeItems(items.slice(at, at + GROUP)));
+      stateBytes = this.#size;
+      for (let at = 0; at < entries.length; at += GROUP)
+        await this.#append(encodeEntries(entries.slice(at, at + GROUP)));
       await this.#file.datasync();
+      await this.#file.close();
+      replacePath(place + UNFINISHED, place);
       syncFolder(this.#options.folder);
     } catch (error) {
       await this.#file.close().catch(() => {});
-      await rm(place, { force: true });
+      for (const file of [place + UNFINISHED, place]) await rm(file, { force: true });
       [this.#file, this.#size] = [before.file, before.size];
       throw error;
     }
+    this.#file = undefined;
+    this.#segments.push({ number, path: place, size: this.#size, stateBytes, joinsAt: joins ? image.seq : undefined });
+    this.#notePosition((entries.at(-1) ?? image).revision);
     await before.file?.close();
-    this.#segments.push({ number, path: place, size: this.#size, stateBytes: this.#size });
-    this.#notePosition(image.revision);
-    for (const old of this.#segments.splice(0, Math.max(0, this.#segments.length - SEGMENTS_KEPT)))
-      await rm(old.path, { force: true });
+    const needless = Math.min(this.#firstNeeded(), this.#segments.length - SEGMENTS_KEPT);
+    for (const old of this.#segments.splice(0, Math.max(0, needless))) await rm(old.path, { force: true });
   }
 
   #tell(trouble: NodeJS.ErrnoException | undefined): void {

@@ -1,10 +1,8 @@
 // The cuts and the machines' power, as the timeline has them.
-import type { Mark } from '../../cluster/cluster.ts';
 import { faultDeeds } from '../../cluster/past/fault-changes.ts';
 import type { MachineFaults, NetworkCut } from '../../contracts/ipc/map.ts';
 import { INSTANCES } from '../machinery/nodes/hardware-records.ts';
-import { HardwareRecord, type Item } from './image.ts';
-import type { Past } from './timeline.ts';
+import { HardwareRecord, type Entry, type Image, type Item } from './image.ts';
 
 export const CUTS = '/sim/cuts';
 
@@ -20,11 +18,10 @@ export function faultsIn(items: ReadonlyMap<string, Item>): MachineFaults {
   };
 }
 
-/** What clients wrote, and each change of a cut or of power, oldest first. */
-export function marksIn({ base, entries }: Past): Mark[] {
+/** Takes the entries after `base` in their order, and words what each does to a cut or to power: `powered off worker-1`. */
+export function faultReader(base: Image): (entry: Entry) => readonly string[] {
   const records = new Map([...base.items].filter(([key]) => isFaultKey(key)));
-  return entries.flatMap(({ at, revision, mark, steps }): Mark[] => {
-    if (mark !== undefined) return [{ at, revision, what: mark }];
+  return ({ steps }) => {
     const changes = steps.filter(([key]) => isFaultKey(key));
     if (changes.length === 0) return [];
     const before = faultsIn(records);
@@ -32,6 +29,6 @@ export function marksIn({ base, entries }: Past): Mark[] {
       if (item) records.set(key, item);
       else records.delete(key);
     }
-    return faultDeeds(before, faultsIn(records)).map((what) => ({ at, revision, what, isFault: true }));
-  });
+    return faultDeeds(before, faultsIn(records));
+  };
 }

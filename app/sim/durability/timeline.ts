@@ -5,12 +5,14 @@ import {
   HARDWARE,
   hardwareItem,
   HardwareRecord,
+  type CommandMark,
   type Entry,
   type Image,
   type Item,
   type Step,
 } from './image.ts';
 import { limit } from '../../base/limits/index.ts';
+import { logDefect } from '../../shared/defect.ts';
 
 /** A state and what happened since. */
 export interface Past {
@@ -21,8 +23,11 @@ export interface Past {
 /** Keeps what is told to it beyond this process. */
 export interface Recorder {
   append(entry: Entry): void;
-  /** The line goes on from here; `joins`: from a moment of its own, what came after it is no longer of it. */
-  startFrom(image: Image, joins: boolean): void;
+  /**
+   * The line goes on from here; `joins`: from a moment of its own, what came after it is no longer of it.
+   * @param past the history that leads to the image
+   */
+  startFrom(image: Image, joins: boolean, past: Past): void;
   /** Resolves when all that it was told so far will be found again. Rejects while it cannot keep anything. */
   whenSafe(): Promise<void>;
   /** Why it cannot. */
@@ -53,10 +58,15 @@ export class Timeline implements DiskTimeline {
   #supersededBytes: number;
   readonly #current: Map<string, Item>;
   readonly #unsaved = new Set<Unsaved>();
+  /** The command during which the unsaved files changed. */
+  #unsavedCommand: CommandMark | undefined;
+  /** What could not be saved, with the reason. */
+  readonly #failed = new Map<Unsaved, unknown>();
   /** While files are saved: the steps of their entry. */
   #fileSteps: Map<string, Item | undefined> | undefined;
   #revision: Revision;
   #seq: number;
+  #markedRevision: Revision | undefined;
   recorder: Recorder | undefined;
 
   /** @param options.past what is known already */
@@ -87,15 +97,21 @@ export class Timeline implements DiskTimeline {
     return this.#entries;
   }
 
+  /** The revision, as long as it is one that somebody's write has made. */
+  get markedRevision(): Revision | undefined {
+    return this.#markedRevision;
+  }
+
   /** A transaction of etcd. @param mark what somebody did, if it came of that */
   record({ revision, changes, isRestore }: WatchBatch, mark?: string): void {
     // An empty revision is made for the unsaved files, so they belong to it.
     if (changes.length > 0 || isRestore) this.saveFiles();
     this.#revision = revision;
+    this.#markedRevision = mark === undefined ? undefined : revision;
     this.#append(
       // A key written with etcdctl must not replace the simulator's own records.
       changes.filter(({ key }) => !key.startsWith(HARDWARE)).map(({ key, current }): Step => [key, current]),
-      mark,
+      { mark },
     );
   }
 
@@ -111,23 +127,37 @@ export class Timeline implements DiskTimeline {
     this.#unsaved.add(unsaved);
   }
 
-  /** Stores all that has changed in files since the last entry, as one entry. */
+  markUnsaved(command: CommandMark): void {
+    // Saving a disk reports changes too.
+    if (!this.#fileSteps) this.#unsavedCommand = command;
+  }
+
+  /** Stores all that has changed in files since the last entry, as one entry. A disk that fails is left for {@link whenSafe}. */
   saveFiles(): void {
     if (this.#unsaved.size === 0 || this.#fileSteps) return;
     const steps = (this.#fileSteps = new Map<string, Item | undefined>());
-    try {
-      for (const unsaved of this.#unsaved) unsaved.save();
-    } finally {
-      this.#unsaved.clear();
-      this.#fileSteps = undefined;
-      if (steps.size > 0) this.#append([...steps]);
+    for (const unsaved of this.#unsaved) {
+      try {
+        unsaved.save();
+        this.#failed.delete(unsaved);
+      } catch (error) {
+        if (!this.#failed.has(unsaved)) logDefect(error);
+        this.#failed.set(unsaved, error);
+      }
     }
+    const command = this.#unsavedCommand;
+    this.#unsaved.clear();
+    this.#unsavedCommand = undefined;
+    this.#fileSteps = undefined;
+    if (steps.size > 0) this.#append([...steps], command && { command });
   }
 
   /** Resolves when all entries and files will be found again. Rejects while nothing can be saved. */
   async whenSafe(): Promise<void> {
+    for (const unsaved of this.#failed.keys()) this.#unsaved.add(unsaved);
     this.saveFiles();
     await this.recorder?.whenSafe();
+    for (const error of this.#failed.values()) throw error;
   }
 
   get<T>(key: string): T | undefined {
@@ -193,11 +223,14 @@ export class Timeline implements DiskTimeline {
   #become(image: Image, joins: boolean): void {
     this.#supersededBytes = replay(new Map(this.#base), this.#entries);
     this.#unsaved.clear();
+    this.#failed.clear();
+    this.#unsavedCommand = undefined;
+    this.#markedRevision = undefined;
     this.#current.clear();
     for (const [key, item] of image.items) this.#current.set(key, item);
     this.#revision = image.revision;
     this.#seq = image.seq;
-    this.recorder?.startFrom(image, joins);
+    this.recorder?.startFrom(image, joins, this.past);
   }
 
   #lastWhere(holds: (entry: Entry) => boolean): number {
@@ -222,8 +255,15 @@ export class Timeline implements DiskTimeline {
     this.#append([[key, item]]);
   }
 
-  #append(steps: readonly Step[], mark?: string): void {
-    const entry: Entry = { seq: ++this.#seq, at: this.now(), revision: this.#revision, steps, mark };
+  #append(steps: readonly Step[], marks?: Pick<Entry, 'mark' | 'command'>): void {
+    const entry: Entry = {
+      seq: ++this.#seq,
+      at: this.now(),
+      revision: this.#revision,
+      steps,
+      mark: marks?.mark,
+      command: marks?.command,
+    };
     this.#entries.push(entry);
     this.#supersededBytes += supersede(this.#current, entry);
     // Not one by one, and not so many that others wait for it.

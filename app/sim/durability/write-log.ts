@@ -2,6 +2,7 @@
 import type { Write } from '../../cluster/past/write.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
 import type { TraceEvent } from '../../contracts/trace/index.ts';
+import type { Entry } from './image.ts';
 import type { Timeline } from './timeline.ts';
 
 const COUNT = '/sim/write-count';
@@ -17,6 +18,10 @@ interface Count {
 /** Until this is called, nothing is logged. */
 export function startWriteLog(timeline: Timeline): void {
   timeline.put(COUNT, { count: 0 } satisfies Count);
+}
+
+export function isWriteLogEntry({ steps: [step] }: Entry): boolean {
+  return step !== undefined && (step[0] === COUNT || step[0].startsWith(WRITES));
 }
 
 /** Oldest first. */

@@ -1,6 +1,7 @@
 import { rfc3339 } from '../../base/clock/index.ts';
 import { logOf } from '../linux/processes/process-log.ts';
 import { CODES, RpcError, serveHealth } from '../network/grpc/health.ts';
+import { keptValue } from '../linux/processes/kept-memory.ts';
 import type { Process } from '../linux/processes/process.ts';
 import { DialError } from '../network/network.ts';
 import { TimedOut, within } from '../userland/tools/network/within.ts';
@@ -31,7 +32,7 @@ function grpcHealthChecking(process: Process): Promise<number> {
   ];
   const started = clock.now();
   const log = writerOf(process);
-  let forced: boolean | undefined;
+  const forced = keptValue(process, `agnhost:${port}`, false);
   log(`Http server starting to listen on :${httpPort}`);
   log(`gRPC server starting to listen on :${port}`);
   const server = network.listen(
@@ -42,14 +43,14 @@ function grpcHealthChecking(process: Process): Promise<number> {
           `Serving the Check request for health check, started at ${rfc3339(started).slice(0, 19).replace('T', ' ')} +0000 UTC m=+0.002`,
         );
         if (asked !== service) throw new RpcError(CODES.NOT_FOUND, 'unknown service');
-        const isUnhealthy = forced === true || (unhealthyAfter >= 0 && clock.now() - started >= unhealthyAfter * 1000);
+        const isUnhealthy = forced.value || (unhealthyAfter >= 0 && clock.now() - started >= unhealthyAfter * 1000);
         return isUnhealthy ? 'NOT_SERVING' : 'SERVING';
       }),
   );
   return httpUntilTold(process, httpPort, ({ path }) => {
     if (path !== '/make-serving' && path !== '/make-not-serving') return plain('404 page not found\n', 404);
-    forced = path === '/make-not-serving';
-    log(forced ? 'Mark as unhealthy' : 'Mark as healthy');
+    forced.value = path === '/make-not-serving';
+    log(forced.value ? 'Mark as unhealthy' : 'Mark as healthy');
     return plain(`${(clock.now() - started) / 1000}s`);
   }).finally(() => server.close());
 }

@@ -1,3 +1,5 @@
+import { keepMemory, type KeptMemory } from '../linux/processes/kept-memory.ts';
+import type { Process } from '../linux/processes/process.ts';
 import type { Connection } from '../machinery/streams.ts';
 import { image, tags } from './image.ts';
 import { releases } from './releases.ts';
@@ -9,8 +11,46 @@ interface Item {
   readonly value: string;
 }
 
+/** A key without an item was deleted. */
+type Change = readonly [key: string, item?: Item];
+
+/** The cache, which lasts as long as the process. */
+class Items {
+  readonly #items: Map<string, Item>;
+  readonly #memory: KeptMemory<[string, Item][], Change>;
+
+  constructor(process: Process, port: number) {
+    this.#memory = keepMemory(process, `memcached:${port}`, () => [...this.#items]);
+    this.#items = new Map(this.#memory.earlier?.state);
+    for (const change of this.#memory.earlier?.changes ?? []) this.#apply(change);
+  }
+
+  get size(): number {
+    return this.#items.size;
+  }
+
+  get(key: string): Item | undefined {
+    return this.#items.get(key);
+  }
+
+  change(...change: Change): void {
+    this.#apply(change);
+    this.#memory.saveChange(change);
+  }
+
+  clear(): void {
+    this.#items.clear();
+    this.#memory.saveState();
+  }
+
+  #apply([key, item]: Change): void {
+    if (item) this.#items.set(key, item);
+    else this.#items.delete(key);
+  }
+}
+
 /** The text protocol: set, add, replace, get, delete, incr, decr, stats, version, flush_all. */
-async function serve(connection: Connection, items: Map<string, Item>): Promise<void> {
+async function serve(connection: Connection, items: Items): Promise<void> {
   const say = (text: string): void => void connection.output.write(new TextEncoder().encode(`${text}\r\n`));
   let buffered = '';
   for await (const chunk of connection.input) {
@@ -28,25 +68,27 @@ async function serve(connection: Connection, items: Map<string, Item>): Promise<
   connection.close();
 }
 
-function store(items: Map<string, Item>, command: string, key: string, item: Item): string {
-  if ((command === 'add' && items.has(key)) || (command === 'replace' && !items.has(key))) return 'NOT_STORED';
-  items.set(key, item);
+function store(items: Items, command: string, key: string, item: Item): string {
+  if ((command === 'add' && items.get(key)) || (command === 'replace' && !items.get(key))) return 'NOT_STORED';
+  items.change(key, item);
   return 'STORED';
 }
 
-function answer(items: Map<string, Item>, command: string, key: string, amount: string): string {
+function answer(items: Items, command: string, key: string, amount: string): string {
   const item = items.get(key);
   switch (command) {
     case 'get':
     case 'gets':
       return item ? `VALUE ${key} ${item.flags} ${item.value.length}\r\n${item.value}\r\nEND` : 'END';
     case 'delete':
-      return items.delete(key) ? 'DELETED' : 'NOT_FOUND';
+      if (!item) return 'NOT_FOUND';
+      items.change(key);
+      return 'DELETED';
     case 'incr':
     case 'decr': {
       if (!item) return 'NOT_FOUND';
       const next = Math.max(0, Number(item.value) + (command === 'incr' ? 1 : -1) * Number(amount));
-      items.set(key, { ...item, value: String(next) });
+      items.change(key, { ...item, value: String(next) });
       return String(next);
     }
     case 'flush_all':
@@ -87,7 +129,7 @@ export const memcached = image({
         return (process.error("must add '-u root' to start as root\n"), 64);
       const port = Number(flag(argv, '-p', '--port') ?? 11_211);
       const address = boundAddress(flag(argv, '-l', '--listen')?.split(',') ?? []);
-      const items = new Map<string, Item>();
+      const items = new Items(process, port);
       process.settle(1.9, 0.3);
       return serveUntilTold(process, { address, port }, (connection) => void serve(connection, items));
     },

@@ -1,4 +1,5 @@
 import { rfc3339 } from '../../base/clock/index.ts';
+import { keptValue } from '../linux/processes/kept-memory.ts';
 import type { Process } from '../linux/processes/process.ts';
 import type { HttpRequest } from '../userland/http-server.ts';
 import { httpDate } from '../userland/dates.ts';
@@ -76,7 +77,7 @@ function nodeImage(
 
 /** The tutorial «Learn Kubernetes Basics»: version 1, and the one that it updates to. */
 function bootcamp(repository: string, version: number): Image {
-  const requests = new WeakMap<Process, number>();
+  const requests = new WeakMap<Process, { value: number }>();
   return nodeImage({
     repository,
     tags: tags(`${version}`, 83_600_000, [`v${version}`]),
@@ -90,8 +91,9 @@ function bootcamp(repository: string, version: number): Image {
         `Kubernetes Bootcamp App Started At: ${isoTime(process)} | Running On:  ${process.world.hostname} \n\n`,
       answer(process) {
         const { world } = process;
-        const count = (requests.get(process) ?? 0) + 1;
-        requests.set(process, count);
+        const counter = requests.get(process) ?? keptValue(process, 'bootcamp', 0);
+        requests.set(process, counter);
+        const count = ++counter.value;
         process.print(
           `Running On: ${world.hostname} | Total Requests: ${count} | App Uptime: ${(world.clock.now() - world.startedAt) / 1000} seconds | Log Time: ${isoTime(process)}\n`,
         );

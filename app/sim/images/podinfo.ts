@@ -1,4 +1,5 @@
 import { rfc3339 } from '../../base/clock/index.ts';
+import { keptValue } from '../linux/processes/kept-memory.ts';
 import type { Process } from '../linux/processes/process.ts';
 import { alpineSystem } from './busybox.ts';
 import { httpDate } from '../userland/dates.ts';
@@ -17,13 +18,13 @@ const json = (value: unknown, status = 200): HttpResponse =>
 class Podinfo {
   readonly #process: Process;
   readonly #version: string;
-  #isReady: boolean;
+  readonly #isReady: { value: boolean };
   #isHealthy: boolean;
 
   constructor(process: Process, version: string) {
     this.#process = process;
     this.#version = version;
-    this.#isReady = !process.argv.some((arg) => /^--unready(=true)?$/.test(arg));
+    this.#isReady = keptValue(process, 'podinfo', !process.argv.some((arg) => /^--unready(=true)?$/.test(arg)));
     this.#isHealthy = !process.argv.some((arg) => /^--unhealthy(=true)?$/.test(arg));
   }
 
@@ -45,10 +46,10 @@ class Podinfo {
     if (path === '/' || path === '/api/info') return json(this.#info());
     if (path === '/version') return json({ commit: REVISION, version: this.#version });
     if (path === '/healthz') return this.#isHealthy ? json({ status: 'OK' }) : plain('', 503);
-    if (path === '/readyz') return this.#isReady ? json({ status: 'OK' }) : plain('', 503);
+    if (path === '/readyz') return this.#isReady.value ? json({ status: 'OK' }) : plain('', 503);
     const switched = /^\/readyz\/(enable|disable)$/.exec(path);
     if (switched && method === 'POST') {
-      this.#isReady = switched[1] === 'enable';
+      this.#isReady.value = switched[1] === 'enable';
       return plain('', 202);
     }
     if (path === '/env' || path === '/api/env')

@@ -1,3 +1,4 @@
+import { keptValue } from '../linux/processes/kept-memory.ts';
 import type { Process } from '../linux/processes/process.ts';
 import { pythonDate } from '../userland/dates.ts';
 import { image, tags } from './image.ts';
@@ -19,7 +20,9 @@ function app(process: Process): Promise<number> | number {
   const { world, argv, env } = process;
   const supported = Object.keys(COLORS).join(',');
   const [argument, variable] = [flag(argv, '--color'), env['APP_COLOR']];
-  const color = argument ?? variable ?? Object.keys(COLORS)[world.random.int(Object.keys(COLORS).length)]!;
+  const drawn = keptValue<string | undefined>(process, 'webapp-color', undefined);
+  const color =
+    argument ?? variable ?? (drawn.value ??= Object.keys(COLORS)[world.random.int(Object.keys(COLORS).length)]!);
   process.print(
     ` This is a sample web application that displays a colored background. \n A color can be specified in two ways. \n\n 1. As a command line argument with --color as the argument. Accepts one of ${supported} \n 2. As an Environment variable APP_COLOR. Accepts one of ${supported} \n 3. If none of the above then a random color is picked from the above list. \n Note: Command line argument precedes over environment variable.\n\n\n`,
   );

@@ -11,7 +11,7 @@ function finishedCommand(tty: boolean, whenSafe: () => Promise<void>) {
   const exit = Promise.resolve({ exitCode: 0 });
   const session = endingWhenSaved(
     { stdout, stderr: tty ? undefined : stderr, exit, resize() {}, detach() {} },
-    { begin() {}, whenSafe },
+    { end() {}, keysTyped() {}, whenSafe },
   );
   const seen: (string | number)[] = [];
   const read = async (source: ByteSource | undefined) => {

@@ -1,26 +1,37 @@
 import { BytePipe, copyTo, type ByteSink, type ByteSource, type ProcessSession } from './streams.ts';
 
 const NOT_SAVED = "Orrery: the cluster cannot be saved to this computer's disk, so changes to its files may be lost.";
+const LINE_ENDS = [0x0a, 0x0d];
+
+export const endsLine = (keys: Uint8Array): boolean => keys.some((byte) => LINE_ENDS.includes(byte));
 
 export interface CommandSaving {
-  /** Before a command of the learner's starts. */
-  begin(): void;
+  /** Before a command starts. @param text how the history lists it if files change; Orrery's own commands have none */
+  begin(text?: string): SavedCommand;
+}
+
+export interface SavedCommand {
+  end(): void;
+  /** On a terminal, any key may begin a command of the program that runs there. */
+  keysTyped(endsLine: boolean): void;
   /** Resolves when the cluster's files are on the computer's disk. Rejects while nothing can be saved. */
   whenSafe(): Promise<void>;
 }
 
 /**
  * A session that tells of a command's end only when its files are on the computer's disk. That is its exit code, and on a
- * terminal any output, because the next prompt says the same. Likewise, any key on a terminal may begin a command.
+ * terminal any output, because the next prompt says the same.
  */
-export function endingWhenSaved(session: ProcessSession, saving: CommandSaving): ProcessSession {
+export function endingWhenSaved(session: ProcessSession, command: SavedCommand): ProcessSession {
   const { stdin, stdout, stderr } = session;
   const save = (): Promise<boolean> =>
-    saving.whenSafe().then(
+    command.whenSafe().then(
       () => true,
       () => false,
     );
-  const ended = session.exit.then(async ({ exitCode }) => ({ exitCode, isSaved: await save() }));
+  const ended = session.exit
+    .finally(() => command.end())
+    .then(async ({ exitCode }) => ({ exitCode, isSaved: await save() }));
 
   async function* onTerminal(source: ByteSource): ByteSource {
     const printed = new BytePipe();
@@ -42,7 +53,7 @@ export function endingWhenSaved(session: ProcessSession, saving: CommandSaving):
   if (stderr) return { ...session, exit, stderr: withTrouble(stderr, '\n') };
   const keyboard: ByteSink | undefined = stdin && {
     write(keys) {
-      saving.begin();
+      command.keysTyped(endsLine(keys));
       return stdin.write(keys);
     },
     end: () => stdin.end(),

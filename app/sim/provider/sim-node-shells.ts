@@ -2,12 +2,10 @@ import { Emitter } from '../../base/lifecycle/index.ts';
 import type { CommandOnNode, NodeShellCapability } from '../../cluster/cluster.ts';
 import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
 import { parentOf } from '../linux/filesystem/filesystem.ts';
-import { endingWhenSaved } from '../machinery/saved-session.ts';
+import { endingWhenSaved, endsLine, type SavedCommand } from '../machinery/saved-session.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import type { ShellHistories } from '../../base/real-programs/protocol.ts';
-
-const LINE_ENDS = [0x0a, 0x0d];
 
 /**
  * @param sim the current simulator: a reset replaces it
@@ -40,7 +38,18 @@ export function simNodeShells(
       node?.expectPower();
       const reportEnd = node && programs && command ? reportCommand(name, command) : undefined;
       const { commands } = sim();
-      commands.begin();
+      const saved = commands.begin(programs && command ? `shell ${name}: ${command}` : undefined);
+      let latest: SavedCommand = saved;
+      const beginLine = (host: string, commandLine: string): (() => void) => {
+        // A line such as `ssh` or `sudo -i` only waits while the lines inside it run.
+        latest.end();
+        const line = (latest = commands.begin(`shell ${host}: ${commandLine}`));
+        const reportLineEnd = reportCommand(host, commandLine);
+        return () => {
+          line.end();
+          reportLineEnd();
+        };
+      };
       const shell = (name === BASE_HOST ? sim().baseHost : node?.machine)?.shell({
         tty: true,
         login: programs && {
@@ -50,19 +59,23 @@ export function simNodeShells(
           hosts: sim().presentNodes.map(({ config }) => config.name),
           aheadMs: () => sim().aheadMs(),
           histories,
-          reportCommand,
+          reportCommand: beginLine,
           run: (request) => programs.run(request),
           chartRepository: () => programs.chartRepository(),
           imageCommand: (args, readContext) => programs.imageCommand(args, readContext),
         },
         ...(command ? { command: ['/bin/bash', '-c', command] } : {}),
       });
-      const session = shell && endingWhenSaved(shell, commands);
+      const session = shell && endingWhenSaved(shell, saved);
+      void (shell?.exit ?? Promise.resolve()).then(
+        () => latest.end(),
+        () => latest.end(),
+      );
       if (reportEnd) void session?.exit.then(reportEnd, reportEnd);
       return (
         session && {
           write(data) {
-            if (programs && data.some((byte) => LINE_ENDS.includes(byte))) linesEntered++;
+            if (programs && endsLine(data)) linesEntered++;
             void session.stdin?.write(data);
           },
           resize: (columns, rows) => session.resize({ columns, rows }),

@@ -297,23 +297,29 @@ export class SimProvider implements Cluster {
     this.#onDidChangeTime.fire(this.sim.clock.state);
   }
 
-  /** Another state takes the place of this one, at its own time; the clock runs or stands as before. */
+  /**
+   * Another state takes the place of this one, at its own time; the clock runs or stands as before. If `bend` fails, the cluster
+   * goes on where it was, and then the error is thrown.
+   */
   async #replace(message: string, bend: () => Promise<void>, signal: AbortSignal): Promise<void> {
     const time = { speed: 1, paused: false };
+    let refusal: { readonly error: unknown } | undefined;
     await this.#make(
       async () => {
         // Read in its own turn: while another cluster is being made, there is no clock to ask.
         Object.assign(time, this.#sim && this.#fastForward.chosenState(this.#sim.clock));
         this.#setStatus({ state: 'starting', message });
+        const leftAt = this.#timeline.now();
         await this.#tearDown({ isReplaced: true });
-        await bend();
-        return this.#timeline.last.at;
+        await bend().catch((error: unknown) => void (refusal = { error }));
+        return refusal ? Math.max(leftAt, this.#timeline.last.at) : this.#timeline.last.at;
       },
       time,
       { report() {} },
       signal,
     );
     this.#onDidChangeTime.fire(this.sim.clock.state);
+    if (refusal) throw refusal.error;
   }
 
   /**

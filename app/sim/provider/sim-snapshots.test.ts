@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
@@ -63,6 +63,22 @@ describe('the past of a cluster', () => {
     const after = await put(cluster, 'after');
     const past = cluster.capability('snapshots');
     expect([before, after].map((revision) => past.stoppedAt({ revision }))).toEqual([[], ['kube-scheduler']]);
+    await stop(cluster);
+  });
+
+  it('goes on where it was if the present cannot be saved for undoing', async () => {
+    const cluster = await start('one');
+    const past = cluster.capability('snapshots');
+    const revision = await put(cluster, 'first');
+    await put(cluster, 'second');
+    const shelf = path.join(folder, 'one', 'snapshots');
+    rmSync(shelf, { recursive: true });
+    writeFileSync(shelf, 'no folder');
+    await expect(past.goTo({ revision }, signal)).rejects.toThrow(shelf);
+    expect([cluster.status.state, await names(cluster)]).toEqual(['running', ['first', 'second']]);
+    rmSync(shelf);
+    await past.goTo({ revision }, signal);
+    expect(await names(cluster)).toEqual(['first']);
     await stop(cluster);
   });
 

@@ -1,14 +1,16 @@
 import { rfc3339 } from '../../base/clock/index.ts';
 import { OrreryError } from '../../base/errors/index.ts';
 import { Emitter, type Disposable } from '../../base/lifecycle/index.ts';
-import type { Destination, Moment, SnapshotsCapability, SnapshotView } from '../../cluster/cluster.ts';
+import type { Destination, Moment, NamedMoment, SnapshotsCapability, SnapshotView } from '../../cluster/cluster.ts';
 import type { Write } from '../../cluster/past/write.ts';
 import type { MachineFaults } from '../../contracts/ipc/map.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
+import { logDefect } from '../../shared/defect.ts';
 import { KEYS } from '../durability/cluster-keys.ts';
 import { withoutKeys } from '../durability/exported-image.ts';
 import { etcdContent, HardwareRecord, type Entry, type Image, type Item } from '../durability/image.ts';
-import { faultsIn, marksIn } from '../durability/machine-faults.ts';
+import { marksIn, momentsOfRevision, restoreTest } from '../durability/history.ts';
+import { faultsIn } from '../durability/machine-faults.ts';
 import { readImage, writeImage, type SnapshotShelf } from '../durability/snapshot-shelf.ts';
 import { STOPPED, type Stopped } from '../durability/stopped-parts.ts';
 import type { Past, Timeline } from '../durability/timeline.ts';
@@ -24,7 +26,7 @@ export interface SimSnapshotsOptions {
   readonly now: () => number;
   /** Writes down what only runs. */
   readonly settle: () => void;
-  /** Switches the cluster off; `bend` gives the timeline another present; then the cluster is switched on there. */
+  /** Switches the cluster off; `bend` gives the timeline another present; then the cluster is switched on there, even if `bend` fails. */
   readonly replace: (message: string, bend: () => Promise<void>, signal: AbortSignal) => Promise<void>;
 }
 
@@ -55,7 +57,19 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
   }
 
   marks(): ReturnType<SnapshotsCapability['marks']> {
-    return marksIn(this.#options.timeline().past);
+    const timeline = this.#options.timeline();
+    // A command that still runs may have changed files since the last entry.
+    timeline.saveFiles();
+    return marksIn(timeline.past);
+  }
+
+  momentsOfRevision(revision: number): readonly NamedMoment[] {
+    return momentsOfRevision(this.#options.timeline().past, revision);
+  }
+
+  withOwnRevision<T extends Moment>(moments: readonly T[]): T[] {
+    const isUndoneByRestore = restoreTest(this.#options.timeline().past);
+    return moments.filter((moment) => !isUndoneByRestore(moment));
   }
 
   list(): readonly SnapshotView[] {
@@ -103,6 +117,8 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
     );
     this.#onDidGo.fire(moment);
     this.#onDidChange.fire();
+    // A disk that refuses has a notice of its own, and is tried again.
+    await timeline().recorder?.whenSafe().catch(logDefect);
     return moment;
   }
 
@@ -197,6 +213,7 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
       // Version 0.1.0 did not mark what it imported, but only an exported file lacks the keys.
       return { id, image: image.items.has(KEYS) ? image : markImported(image) };
     }
+    if ('entry' in destination) return { seq: destination.entry };
     const line = timeline();
     const seq = 'revision' in destination ? line.atRevision(destination.revision) : line.atTime(destination.at);
     if (seq !== undefined) return { seq };

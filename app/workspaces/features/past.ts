@@ -14,7 +14,7 @@ export function pastHandlers(past: SnapshotsCapability, onRewound: () => void): 
       const undo = past.list().findLast(({ automatic }) => automatic);
       return {
         ...past.span,
-        marks: past.marks().slice(-MARKS),
+        marks: past.withOwnRevision(past.marks().filter(({ isCommand }) => !isCommand)).slice(-MARKS),
         ...(undo ? { undo: { id: undo.id, at: undo.at, revision: undo.revision } } : {}),
       };
     },

@@ -58,8 +58,13 @@ export const replayFeature: MapFeatureFactory = ({ cluster, explanations, gate }
         await explanations.objects.sync();
         return storageChains(explanations.objects, scope);
       },
-      'replay:moments': () =>
-        snapshots ? momentsBeforeCommands(explanations.journeys.changes(), snapshots.span.first.revision) : [],
+      'replay:moments'() {
+        if (!snapshots) return [];
+        const changes = explanations.journeys
+          .changes()
+          .map((change) => ({ ...change, revision: change.frames[0]!.revision }));
+        return momentsBeforeCommands(snapshots.withOwnRevision(changes), snapshots.span.first.revision);
+      },
     },
     dispose() {
       recording?.dispose();

@@ -3,13 +3,13 @@ import type { Container, Pod, Probe } from '../../../contracts/k8s/index.ts';
 import { TOLD_PREFIX } from '../../../shared/stand-in.ts';
 import type { CheckedApp } from '../../images/stand-in/checks.ts';
 import { probeCommand } from '../../kubelet/probes/probe.ts';
-import { FileError } from '../../linux/filesystem/errors.ts';
+import { keepMemory, type KeptMemory } from '../../linux/processes/kept-memory.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { CONTROLS, parseOrder, type Control, type Orders, type ProbeKind } from './controls.ts';
 import type { Imitation } from './imitation.ts';
 
-/** In the container's own layer: saved with the cluster, and gone when the container restarts. */
-const ORDERS_FILE = '/tmp/.stand-in.json';
+/** Where a cluster of formats 1 to 5 has the orders. */
+const EARLIER_ORDERS_FILE = '/tmp/.stand-in.json';
 const BASE_MEMORY_MIB = 4;
 const CPU_PERIOD_MS = 100;
 /** Lets the response leave before an order that may end the process. */
@@ -28,6 +28,7 @@ export class DemoApp implements CheckedApp {
   isServing = false;
   localConnections = 0;
   #orders: Orders = {};
+  readonly #memory: KeptMemory<Orders>;
   #isComputing = false;
 
   constructor(process: Process, pod: Pod, container: Container, imitation: Imitation) {
@@ -35,6 +36,7 @@ export class DemoApp implements CheckedApp {
     this.process = process;
     this.pod = pod;
     this.container = container;
+    this.#memory = keepMemory(process, 'stand-in', () => this.#orders);
     process.onSignal('SIGTERM', () => this.#terminate());
     if (process.world.isResumed) this.#restore();
   }
@@ -81,7 +83,7 @@ export class DemoApp implements CheckedApp {
     if (obstacle) return { isAccepted: false, message: obstacle };
     const { process } = this;
     this.#orders = control.apply(this.#orders, amount, process.world.clock.now());
-    this.#save();
+    this.#memory.saveState();
     process.error(`${TOLD_PREFIX}${control.describe(amount)}.\n`);
     void process.contain(process.sleep(ACT_AFTER_MS).then(() => this.#act()));
     const note = control.probe ? this.#noteOn(control.probe) : '';
@@ -166,22 +168,13 @@ export class DemoApp implements CheckedApp {
     this.process.end(0);
   }
 
-  #save(): void {
-    const { files } = this.process.world;
-    // A volume at /tmp would carry the orders into the next container.
-    if (files.mountOf('/tmp').path !== '/') return;
-    try {
-      files.write(ORDERS_FILE, JSON.stringify(this.#orders));
-    } catch (error) {
-      // With a read-only root, orders last until Orrery is closed.
-      if (!(error instanceof FileError)) throw error;
-    }
-  }
-
   #restore(): void {
     const { files } = this.process.world;
-    if (!files.isFile(ORDERS_FILE)) return;
-    this.#orders = JSON.parse(files.readText(ORDERS_FILE)) as Orders;
+    const readFile = (): Orders | undefined =>
+      files.isFile(EARLIER_ORDERS_FILE) ? (JSON.parse(files.readText(EARLIER_ORDERS_FILE)) as Orders) : undefined;
+    const orders = this.#memory.earlier?.state ?? readFile();
+    if (!orders) return;
+    this.#orders = orders;
     void this.process.contain(this.#act());
   }
 }

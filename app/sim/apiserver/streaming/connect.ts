@@ -62,15 +62,18 @@ export async function connectPod(
       if (!wanted.stdin && !wanted.stdout && !wanted.stderr)
         throw newPlainRefusal(400, 'you must specify at least 1 of stdin, stdout, stderr');
       const asked = { ...wanted, cause: context.cause };
-      options.commands?.begin();
+      // Orrery's own requests are not traced.
+      const text = context.cause.length > 0 ? `${info.subresource} ${info.name}: ${command.join(' ')}` : undefined;
+      const saved = options.commands?.begin(text?.replace(/: $/, ''));
       const session = await (
         info.subresource === 'exec' ? kubelet.exec(target, container, asked) : kubelet.attach(target, container, asked)
       ).catch((error: unknown) => {
+        saved?.end();
         if (error instanceof StatusError && error.plainText === undefined) return error;
         throw error;
       });
-      if (session instanceof StatusError || !options.commands) return serveRemoteCommand(upgrade, wanted, session);
-      return serveRemoteCommand(upgrade, wanted, endingWhenSaved(session, options.commands));
+      if (session instanceof StatusError || !saved) return serveRemoteCommand(upgrade, wanted, session);
+      return serveRemoteCommand(upgrade, wanted, endingWhenSaved(session, saved));
     },
   };
 }

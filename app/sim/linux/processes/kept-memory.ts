@@ -40,3 +40,19 @@ export function keepMemory<State, Change = never>(
 ): KeptMemory<State, Change> {
   return process.world.memory?.open(process, name, currentState) ?? (NOT_KEPT as KeptMemory<State, Change>);
 }
+
+/** A small value that is stored whole whenever it is set. `initial` is not stored, so it must be the same at each start. */
+export function keptValue<T>(process: Process, name: string, initial: T): { value: T } {
+  let value = initial;
+  const memory = keepMemory(process, name, () => ({ value }));
+  if (memory.earlier) value = memory.earlier.state.value;
+  return {
+    get value() {
+      return value;
+    },
+    set value(next) {
+      value = next;
+      memory.saveState();
+    },
+  };
+}
