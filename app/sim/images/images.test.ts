@@ -71,7 +71,7 @@ describe('images', () => {
     [
       'postgres:16',
       'pg_isready; psql -U postgres -c "create table pets (id serial, name text)"; psql -U postgres -c "insert into pets (name) values (\'ada\'), (\'bo\')"; psql -U postgres -tc "select count(*) from pets"; psql -U postgres -c "select * from nope"',
-      '/var/run/postgresql:5432 - accepting connections\nCREATE TABLE\nINSERT 0 2\n 2\n\nERROR:  relation "nope" does not exist\nLINE 1: select * from nope\n                      ^\n',
+      '/var/run/postgresql:5432 - accepting connections\nCREATE TABLE\nINSERT 0 2\n     2\n\nERROR:  relation "nope" does not exist\nLINE 1: select * from nope\n                      ^\n',
       { env: { POSTGRES_PASSWORD: 'x' } },
     ],
     [
@@ -116,7 +116,7 @@ describe('images', () => {
     [
       'bitnamilegacy/postgresql:16',
       'psql -U shop -d shop -tc "select 1 + 1"; ls /bitnami/postgresql',
-      ' 2\n\ndata\n',
+      '        2\n\ndata\n',
       { env: { POSTGRESQL_PASSWORD: 'x', POSTGRESQL_USERNAME: 'shop', POSTGRESQL_DATABASE: 'shop' } },
     ],
     ['nginx:1.19.8', 'nginx -v 2>&1; . /etc/os-release; echo $ID', 'nginx version: nginx/1.19.8\ndebian\n'],

@@ -45,7 +45,7 @@ it.each([
   ['redis', 'redis-server --maxmemroy 5', /Bad directive/],
   ['redis', 'redis-server & sleep 1; redis-cli xlen a; redis-cli gte a', /XLEN is not simulated.*unknown command/s],
   ['postgres', 'postgres -c max_connections=5', /"root" execution/],
-  ['postgres', psql("select lpad('a', 3)"), /ERROR: {2}the SQL statement "select lpad\( \.\.\." is not simulated/],
+  ['postgres', psql("select lpad('a', 3)"), /ERROR: {2}the SQL function lpad\(\) is not simulated/],
   ['postgres', psql('select * from pg_stat_activity'), /is not simulated/],
   ['postgres', psql('create table t (a int generated always as (1) stored)'), /is not simulated/],
   ['postgres', psql('select * form t'), /syntax error at or near "form"/],

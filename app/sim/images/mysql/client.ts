@@ -1,9 +1,9 @@
 import { DialError } from '../../network/network.ts';
 import type { Connection } from '../../machinery/streams.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import { readAll, readLine } from '../../userland/tools/input.ts';
+import { readAll, readLine, toolName } from '../../userland/tools/input.ts';
 import type { Rows } from '../sql/session.ts';
-import { statementsOf } from '../sql/statements.ts';
+import { statementsOf, withoutComments } from '../sql/statements.ts';
 import type { Greeting, Reply } from './session.ts';
 import { notSimulatedOption } from '../../userland/tools/real-flags.ts';
 
@@ -13,6 +13,7 @@ interface Options extends Omit<Greeting, 'isSocket'> {
   readonly script: string | undefined;
   readonly hasNames: boolean;
   readonly asTable: boolean;
+  readonly isRaw: boolean;
   readonly operands: readonly string[];
 }
 
@@ -28,13 +29,20 @@ const VALUED: Readonly<Record<string, string>> = {
   '-D': 'database',
   '--database': 'database',
 };
-/** Besides -N and -t, they ask for what holds anyway: plain rows, one connection at once, a consistent dump. */
-const FLAGS =
-  /^(-[ABNnrst]|--(skip-column-names|table|batch|raw|silent|no-auto-rehash|skip-ssl|single-transaction|quick|no-tablespaces|wait)|--(protocol|connect[-_]timeout|default-character-set|ssl-mode|wait)=.*)$/;
+/** They ask for what holds anyway: one connection at once, without TLS, in UTF-8. */
+const CONNECTION_FLAGS =
+  /^--(skip-ssl|wait(=.*)?|connect[-_]timeout=.*|protocol=(tcp|socket)|default-character-set=utf8(mb4)?|ssl-mode=(disabled|preferred))$/i;
+/** The same letter means something else in another tool. A dump is always consistent, and has no tablespaces. */
+const CLIENT_FLAGS = /^(-[ABNnrst]|--(skip-column-names|table|batch|raw|silent|no-auto-rehash|quick))$/;
+const DUMP_FLAGS = /^--(single-transaction|quick|no-tablespaces)$/;
+const ADMIN_FLAGS = /^(-s|--silent)$/;
 const encoder = new TextEncoder();
 
 /** `-uroot`, `-u root`, `--user=root`; a bare `-p` asks. */
 export async function readOptions(process: Process): Promise<Options> {
+  const tool = toolName(process);
+  const isClient = !/(dump|admin)$/.test(tool);
+  const ownFlags = isClient ? CLIENT_FLAGS : tool.endsWith('dump') ? DUMP_FLAGS : ADMIN_FLAGS;
   const args = process.argv.slice(1);
   const values: Record<string, string> = {};
   const flags = new Set<string>();
@@ -43,6 +51,7 @@ export async function readOptions(process: Process): Promise<Options> {
   while (args.length > 0) {
     const arg = args.shift()!;
     const [long, ...rest] = arg.split('=');
+    if (!isClient && /^(-[eD]|--(execute|database)(=|$))/.test(arg)) throw notSimulatedOption(process, long!);
     if (/^-p./.test(arg)) password = arg.slice(2);
     else if (long === '--password' && rest.length > 0) password = rest.join('=');
     else if (arg === '-p' || arg === '--password') password = await askPassword(process);
@@ -50,7 +59,8 @@ export async function readOptions(process: Process): Promise<Options> {
     else if (rest.length > 0 && VALUED[long!]) values[VALUED[long!]!] = rest.join('=');
     else if (VALUED[arg.slice(0, 2)] && !arg.startsWith('--')) values[VALUED[arg.slice(0, 2)]!] = arg.slice(2);
     else if (/^-[BENnrstv]./.test(arg)) args.unshift(arg.slice(0, 2), `-${arg.slice(2)}`);
-    else if (FLAGS.test(arg)) flags.add(arg);
+    else if (CONNECTION_FLAGS.test(arg) || ownFlags.test(arg))
+      flags.add(arg.startsWith('--') ? arg.toLowerCase() : arg);
     else if (arg.startsWith('-')) throw notSimulatedOption(process, long!);
     else operands.push(arg);
   }
@@ -58,15 +68,18 @@ export async function readOptions(process: Process): Promise<Options> {
     process.error(
       `${process.argv[0]!.split('/').pop()}: [Warning] Using a password on the command line interface can be insecure.\n`,
     );
+  const has = (...names: string[]): boolean => names.some((name) => flags.has(name));
+  const host = values['host'] ?? process.env['MYSQL_HOST'] ?? 'localhost';
   return {
     user: values['user'] ?? 'root',
     password: password ?? process.env['MYSQL_PWD'],
     database: values['database'] ?? operands[0],
-    host: values['host'] ?? process.env['MYSQL_HOST'],
+    host: flags.has('--protocol=tcp') && host === 'localhost' ? '127.0.0.1' : host,
     port: Number(values['port'] ?? (process.env['MYSQL_TCP_PORT'] || 3306)),
     script: values['execute'],
-    hasNames: !flags.has('-N') && !flags.has('--skip-column-names'),
-    asTable: flags.has('-t') || flags.has('--table'),
+    hasNames: !has('-N', '--skip-column-names'),
+    asTable: has('-t', '--table') || (process.tty && !has('-B', '--batch', '-s', '--silent')),
+    isRaw: has('-r', '--raw'),
     operands,
   };
 }
@@ -166,15 +179,20 @@ export async function mysql(process: Process): Promise<number> {
 
 /** A script ends at its first error. */
 async function batch(process: Process, connection: MysqlConnection, options: Options): Promise<number> {
-  const { whole, rest } = statementsOf(`${options.script ?? (await readAll(process))}`);
+  const script = options.script ?? (await readAll(process));
+  const { whole, rest } = statementsOf(script, 'mysql');
+  let end = 0;
   for (const sql of [...whole, rest.trim()].filter((text) => text !== '')) {
+    const start = script.indexOf(sql, end);
+    end = start + sql.length;
     try {
       const reply = await connection.run(sql);
       showWarnings(process, reply);
-      if (reply.kind === 'rows') show(process, reply.rows, options.asTable || process.tty, options.hasNames);
+      if (reply.kind === 'rows') show(process, reply.rows, options);
     } catch (error) {
       if (!(error instanceof MysqlError)) throw error;
-      return (process.error(`${error.message.replace('):', `) at line 1:`)}\n`), 1);
+      const line = script.slice(0, start + withoutComments(sql, 'mysql').search(/\S|$/)).split('\n').length;
+      return (process.error(`${error.message.replace('):', `) at line ${line}:`)}\n`), 1);
     }
   }
   return 0;
@@ -212,7 +230,7 @@ async function converse(process: Process, connection: MysqlConnection, options: 
     }
     // `use` needs no semicolon.
     pending += `${typed.line.replace(/\\g\s*$/, ';')}${/^\s*use\s+\S+\s*$/i.test(typed.line) ? ';' : ''}\n`;
-    const { whole, rest } = statementsOf(pending);
+    const { whole, rest } = statementsOf(pending, 'mysql');
     pending = rest.trim() === '' ? '' : rest;
     for (const sql of whole) {
       const reply = await tell(process, connection, sql);
@@ -232,7 +250,7 @@ async function tell(process: Process, connection: MysqlConnection, sql: string):
       process.print(`Query OK, ${reply.count} row${reply.count === 1 ? '' : 's'} affected ${seconds}\n\n`);
     else if (reply.rows.rows.length === 0) process.print(`Empty set ${seconds}\n\n`);
     else {
-      show(process, reply.rows, true, true);
+      show(process, reply.rows, { asTable: true, hasNames: true, isRaw: true });
       process.print(`${reply.rows.rows.length} row${reply.rows.rows.length === 1 ? '' : 's'} in set ${seconds}\n\n`);
     }
     return reply;
@@ -247,25 +265,26 @@ function showWarnings(process: Process, reply: Reply): void {
   if (reply.kind === 'done') for (const warning of reply.warnings ?? []) process.error(`Orrery: ${warning}\n`);
 }
 
+const ESCAPES: Readonly<Record<string, string>> = { '\\': '\\\\', '\n': '\\n', '\t': '\\t', '\0': '\\0' };
+
 /** A box on a terminal, tabs elsewhere. */
-function show(process: Process, { columns, rows }: Rows, asTable: boolean, hasNames: boolean): void {
+function show(
+  process: Process,
+  { columns, rows, areNumbers = [] }: Rows,
+  { asTable, hasNames, isRaw }: Pick<Options, 'asTable' | 'hasNames' | 'isRaw'>,
+): void {
   if (rows.length === 0) return;
-  if (!asTable)
-    return process.print(
-      [...(hasNames ? [columns] : []), ...rows]
-        .map((row) => `${row.map((cell) => cell ?? 'NULL').join('\t')}\n`)
-        .join(''),
-    );
+  if (!asTable) {
+    const escaped = (cell: string): string => (isRaw ? cell : cell.replace(/[\\\n\t\0]/g, (sign) => ESCAPES[sign]!));
+    const lines = rows.map((row) => row.map((cell) => escaped(cell ?? 'NULL')));
+    return process.print([...(hasNames ? [columns] : []), ...lines].map((cells) => `${cells.join('\t')}\n`).join(''));
+  }
   const widths = columns.map((name, index) =>
-    Math.max(name.length, ...rows.map((row) => (row[index] ?? 'NULL').length)),
-  );
-  const isNumber = columns.map(
-    (_, index) =>
-      rows.every((row) => /^-?\d+(\.\d+)?$|^$/.test(row[index] ?? '')) && rows.some((row) => row[index] !== null),
+    rows.reduce((width, row) => Math.max(width, (row[index] ?? 'NULL').length), hasNames ? name.length : 0),
   );
   const border = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`;
   const line = (cells: readonly (string | null)[], isHead = false): string =>
-    `|${cells.map((cell, index) => ` ${isNumber[index] && !isHead ? (cell ?? 'NULL').padStart(widths[index]!) : (cell ?? 'NULL').padEnd(widths[index]!)} `).join('|')}|\n`;
+    `|${cells.map((cell, index) => ` ${areNumbers[index] && !isHead ? (cell ?? 'NULL').padStart(widths[index]!) : (cell ?? 'NULL').padEnd(widths[index]!)} `).join('|')}|\n`;
   process.print(
     `${border}${hasNames ? `${line(columns, true)}${border}` : ''}${rows.map((row) => line(row)).join('')}${border}`,
   );

@@ -11,14 +11,14 @@ import { debianFiles, DEBIAN_LINKS, SHARED_MODES } from '../userlands.ts';
 import { tryLock } from '../sql/data-lock.ts';
 import { waitForLock } from './lock.ts';
 import { localServerPort, mysql } from './client.ts';
-import { settingsOf, warnOfReplication } from './settings.ts';
+import { reportIgnoredSettings, settingsOf } from './settings.ts';
 import { mysqladmin, mysqldump } from './tools.ts';
 import { halfUserWarning, initializeRefusal, reportIgnoredVariables, variablesRefusal } from './first-start.ts';
 import { createSystemDatabase, prepareDirectories, SOCKETS, writeRefusal } from './rights.ts';
 import { SERVER_ID, unlessExcused, userSwitchRefusal } from '../server-rights.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 import { DATA, isMariaDb, usersOf, variableOf } from './users.ts';
-import { serveClient, sessionOf, storeOf, versionOf, wordsOf } from './session.ts';
+import { serveClient, sessionOf, storeOf, SYSTEM_DATABASES, versionOf, wordsOf } from './session.ts';
 import { readFileVariables } from '../file-variables.ts';
 import { onlyOptions } from '../../userland/tools/options.ts';
 
@@ -67,7 +67,7 @@ const entrypoint =
       if (refusal) return fail(`${stamp(process)} [ERROR] ${refusal}`);
       await process.sleep(4_000);
       const database = given('DATABASE');
-      store.initialize(['information_schema', 'mysql', 'performance_schema', 'sys', ...(database ? [database] : [])]);
+      store.initialize([...SYSTEM_DATABASES, ...(database ? [database] : [])]);
       createSystemDatabase(process);
       if (given('RANDOM_ROOT_PASSWORD')) {
         process.env['MYSQL_ROOT_PASSWORD'] = process.world.ids.hex(32);
@@ -151,7 +151,7 @@ function failWithoutData(process: Process): number {
 async function serve(process: Process): Promise<number> {
   const refusal = unlessExcused(process, writeRefusal(process));
   if (refusal) return (process.error(`${stamp(process)} [ERROR] ${refusal}\n`), 1);
-  warnOfReplication(process);
+  reportIgnoredSettings(process);
   const version = versionOf(process);
   const port = Number(settingsOf(process).get('port') ?? (process.env['MYSQL_TCP_PORT'] || 3306));
   const system = (code: string, text: string): void =>

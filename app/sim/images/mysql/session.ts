@@ -3,13 +3,15 @@ import type { Process } from '../../linux/processes/process.ts';
 import { readLine } from '../../userland/tools/input.ts';
 import { dateParts } from '../../userland/dates.ts';
 import { runSql } from '../sql/engine.ts';
-import { SqlError } from '../sql/error.ts';
+import { notSimulated, SqlError } from '../sql/error.ts';
 import { Refusal } from '../sql/refusals.ts';
 import type { Dialect } from '../sql/schema.ts';
+import { findTable } from '../sql/schema-statements.ts';
 import { mysqlTableText } from '../sql/schema-text.ts';
 import type { Rows, Session } from '../sql/session.ts';
 import { SqlStore } from '../sql/store.ts';
 import type { Table } from '../sql/table.ts';
+import { withoutComments } from '../sql/statements.ts';
 import { boundaryOf, Transaction } from '../sql/transaction.ts';
 import { isUnmodelled, reportLimit, reportUnmodelled, warningsTo } from '../sql/unmodelled.ts';
 import { settingsOf } from './settings.ts';
@@ -31,6 +33,8 @@ export type Reply =
   | { readonly kind: 'rows'; readonly rows: Rows };
 
 type Failure = Extract<Reply, { kind: 'error' }>;
+
+export const SYSTEM_DATABASES = ['information_schema', 'mysql', 'performance_schema', 'sys'];
 
 const encoder = new TextEncoder();
 
@@ -125,16 +129,18 @@ const one = (column: string, values: readonly (string | null)[]): Reply => ({
 const ENDS_TRANSACTION = /^(create|drop|alter|truncate)\b/i;
 
 const DESCRIBED =
-  /^(?:describe|desc|explain|show\s+columns\s+from|(show\s+create\s+table))\s+(?:[`"]?(\w+)[`"]?\.)?[`"]?([\w-]+)/i;
+  /^(?:describe|desc|explain|show\s+columns\s+from|(show\s+create\s+table))\s+(?:`?([\w-]+)`?\.)?(`[^`]+`|\w+)$/i;
 
 function execute(
   process: Process,
-  sql: string,
+  written: string,
   database: string | undefined,
   { user, account }: { user: string; account: string },
   store: Transaction,
 ): Reply {
-  const boundary = boundaryOf(sql);
+  const dialect = dialectOf(process);
+  const sql = withoutComments(written, dialect).trim();
+  const boundary = boundaryOf(sql, dialect);
   if (boundary === 'ROLLBACK') store.rollback();
   else if (boundary || ENDS_TRANSACTION.test(sql)) store.commit();
   if (boundary === 'BEGIN') store.begin();
@@ -142,46 +148,42 @@ function execute(
   const denied = deniedStatement(process, sql, user, account);
   if (denied) return denied;
   const databases = store.read();
-  const use = /^use\s+[`"]?([\w-]+)/i.exec(sql);
+  const use = /^use\s+[`"]?([\w-]+)[`"]?$/i.exec(sql);
   if (use)
     return databases.tablesOf(use[1]!)
       ? { kind: 'use', database: use[1]! }
       : failure(1049, '42000', `Unknown database '${use[1]}'`);
-  if (/^show\s+(databases|schemas)/i.test(sql)) {
+  if (/^show\s+(databases|schemas)$/i.test(sql)) {
     const visible = databases.names().filter((name) => mayUse(usersOf(process), account, name));
     return one('Database', visible);
   }
-  const tables = /^show\s+tables(?:\s+(?:from|in)\s+[`"]?([\w-]+))?/i.exec(sql);
+  const tables = /^show\s+tables(?:\s+(?:from|in)\s+`?([\w-]+)`?)?$/i.exec(sql);
   if (tables) {
     const name = tables[1] ?? database;
-    return name === undefined
-      ? failure(1046, '3D000', 'No database selected')
-      : one(`Tables_in_${name}`, [...(databases.tablesOf(name)?.keys() ?? [])].sort());
+    if (name === undefined) return failure(1046, '3D000', 'No database selected');
+    if (SYSTEM_DATABASES.includes(name)) notSimulated(`the tables of the database ${name}`);
+    const found = databases.tablesOf(name);
+    return found
+      ? one(`Tables_in_${name}`, [...found.keys()].sort())
+      : failure(1049, '42000', `Unknown database '${name}'`);
   }
   const described = DESCRIBED.exec(sql);
   if (described) {
-    const [, asText, place = database, name = ''] = described;
-    const table = [name, name.toLowerCase()]
-      .map((one) => databases.table({ database: place ?? '', table: one }))
-      .find(Boolean);
-    if (!table) return wordsOf(process, new SqlError('no-table', name), place);
+    const [, asText, place = database, quoted = ''] = described;
+    const name = quoted.replaceAll('`', '');
+    const table = findTable({ database: place ?? '', table: name }, databases, dialect);
+    if (!table) throw new SqlError('no-table', place === database ? name : `${place}.${name}`);
     const created = { columns: ['Table', 'Create Table'], rows: [[name, mysqlTableText(table, table.place)]] };
     return { kind: 'rows', rows: asText ? created : describeTable(table) };
   }
-  if (/^show\s+variables/i.test(sql))
-    return {
-      kind: 'rows',
-      rows: {
-        columns: ['Variable_name', 'Value'],
-        rows: [
-          ['hostname', process.world.hostname],
-          ['version', versionOf(process)],
-        ].filter(([name]) => sql.includes(name!) || !/like/i.test(sql)),
-      },
-    };
+  const variable = /^show\s+variables\s+like\s+['"](hostname|version)['"]$/i.exec(sql)?.[1]?.toLowerCase();
+  if (variable) {
+    const value = knownTo(process, `@@${variable}`, database, user)!;
+    return { kind: 'rows', rows: { columns: ['Variable_name', 'Value'], rows: [[variable, value]] } };
+  }
   const warnings: string[] = [];
   const result = runSql(
-    sql,
+    written,
     sessionOf(process, { database, user, account }, store, (text) => warnings.push(text)),
   );
   return result.kind === 'rows' ? result : { kind: 'done', count: result.count, warnings };
@@ -198,6 +200,7 @@ export function sessionOf(
     database: database ?? '',
     dialect: dialectOf(process),
     release: parseFloat(versionOf(process)),
+    collation: parseFloat(versionOf(process)) >= (isMariaDb(process) ? 11.4 : 8) ? 'unicode' : 'general',
     known: (name) => (name === 'current_user()' ? account : knownTo(process, name, database, user)),
     alterAccount: (statement) => alterUser(process, statement, account),
     ...warningsTo(process, warn),
@@ -207,8 +210,10 @@ export function sessionOf(
 function failureOf(process: Process, sql: string, database: string | undefined, error: unknown): Failure {
   if (!(error instanceof SqlError || error instanceof Refusal))
     return failure(1235, '42000', reportLimit(process, error));
-  return isUnmodelled(sql, error)
-    ? failure(1235, '42000', reportUnmodelled(process, sql))
+  const isAboutSystem =
+    error instanceof SqlError && error.kind === 'no-table' && SYSTEM_DATABASES.includes(database ?? '');
+  return isAboutSystem || isUnmodelled(sql, error, dialectOf(process))
+    ? failure(1235, '42000', reportUnmodelled(process, sql, dialectOf(process)))
     : wordsOf(process, error, database);
 }
 
@@ -268,13 +273,12 @@ function describeTable({ columns, constraints }: Table): Rows {
 export function wordsOf(process: Process, error: SqlError | Refusal, database: string | undefined): Failure {
   if (error instanceof Refusal) return failure(...((isMariaDb(process) && error.words.mariadb) || error.words.mysql));
   const { kind, subject } = error;
-  const needsDatabase = kind === 'no-table' || (kind === 'no-database' && subject === '');
+  const isQualified = subject.includes('.');
+  const needsDatabase = (kind === 'no-table' && !isQualified) || (kind === 'no-database' && subject === '');
   if (database === undefined && needsDatabase) return failure(1046, '3D000', 'No database selected');
   switch (kind) {
     case 'no-table':
-      return failure(1146, '42S02', `Table '${database}.${subject}' doesn't exist`);
-    case 'no-column':
-      return failure(1054, '42S22', `Unknown column '${subject}' in 'field list'`);
+      return failure(1146, '42S02', `Table '${isQualified ? '' : `${database}.`}${subject}' doesn't exist`);
     case 'exists':
       return failure(1050, '42S01', `Table '${subject}' already exists`);
     case 'no-database':

@@ -34,8 +34,10 @@ export async function mysqladmin(process: Process): Promise<number> {
   return 0;
 }
 
-const quoted = (value: string | null): string =>
-  value === null ? 'NULL' : /^-?\d+(\.\d+)?$/.test(value) ? value : `'${value.replace(/'/g, "\\'")}'`;
+function quoted(value: string | null, isNumber: boolean | undefined): string {
+  if (value === null) return 'NULL';
+  return isNumber && /^-?\d+(\.\d+)?$/.test(value) ? value : `'${value.replace(/['\\]/g, '\\$&')}'`;
+}
 
 /** `mysqldump [options] DATABASE [TABLE…]`: statements that make the tables again. models client/mysqldump.cc */
 export async function mysqldump(process: Process): Promise<number> {
@@ -56,10 +58,11 @@ export async function mysqldump(process: Process): Promise<number> {
       process.print(
         `\n--\n-- Table structure for table \`${name}\`\n--\n\nDROP TABLE IF EXISTS \`${name}\`;\n${create};\n`,
       );
-      const rows = await rowsOf(`select * from \`${name}\``);
+      const reply = await connection.run(`select * from \`${name}\``);
+      const { rows, areNumbers } = reply.kind === 'rows' ? reply.rows : { rows: [] };
       if (rows.length > 0)
         process.print(
-          `\n--\n-- Dumping data for table \`${name}\`\n--\n\nINSERT INTO \`${name}\` VALUES ${rows.map((row) => `(${row.map(quoted).join(',')})`).join(',')};\n`,
+          `\n--\n-- Dumping data for table \`${name}\`\n--\n\nINSERT INTO \`${name}\` VALUES ${rows.map((row) => `(${row.map((value, at) => quoted(value, areNumbers?.[at])).join(',')})`).join(',')};\n`,
         );
     }
     process.print('\n/*!40014 SET FOREIGN_KEY_CHECKS=@OLD_FOREIGN_KEY_CHECKS */;\n');

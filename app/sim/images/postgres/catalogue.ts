@@ -2,6 +2,7 @@
 import type { Databases } from '../sql/databases.ts';
 import type { Row } from '../sql/schema.ts';
 import { constraintText, quotedName, ruleText } from '../sql/schema-text.ts';
+import { sequenceOf } from '../sql/sequences.ts';
 import type { Table } from '../sql/table.ts';
 
 export type Catalogue =
@@ -44,7 +45,7 @@ function constraintsOf(table: Table, databases: Databases): Row[] {
   ];
 }
 
-/** One row: CREATE TABLE, the start of an INSERT, what adds its own constraints, and what adds its foreign keys. */
+/** One row: CREATE TABLE, the start of an INSERT, what sets its sequence and adds its own constraints, and what adds its foreign keys. */
 function dumpOf(table: Table): Row[] {
   const name = `public.${quotedName(table.place.table, 'postgres')}`;
   const columns = table.columns.map(({ name, isRequired, counts, alwaysCounts, byDefault }, at) => {
@@ -59,12 +60,15 @@ function dumpOf(table: Table): Row[] {
       .filter(({ kind }) => (kind === 'foreign') === areForeign)
       .map((one) => `ALTER TABLE ONLY ${name}\n    ADD ${constraintText(one, table.place, 'postgres')};\n\n`)
       .join('');
+  const sequence = table.next > 1 ? sequenceOf(table) : undefined;
+  const literal = sequence && `'public.${quotedName(sequence, 'postgres').replaceAll("'", "''")}'`;
+  const setval = literal ? `SELECT pg_catalog.setval(${literal}, ${table.next - 1}, true);\n\n` : '';
   const overrides = table.columns.some(({ alwaysCounts }) => alwaysCounts) ? ' OVERRIDING SYSTEM VALUE' : '';
   return [
     [
       `CREATE TABLE ${name} (\n${columns.join(',\n')}\n);`,
       `INSERT INTO ${name}${overrides}`,
-      added(false),
+      setval + added(false),
       added(true),
     ],
   ];

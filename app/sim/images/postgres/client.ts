@@ -1,114 +1,16 @@
 import type { Connection } from '../../machinery/streams.ts';
 import { DialError } from '../../network/network.ts';
+import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import { readAll, readLine, toolName } from '../../userland/tools/input.ts';
+import { readAll, readLine } from '../../userland/tools/input.ts';
 import type { Rows, SqlResult } from '../sql/session.ts';
-import { statementsOf } from '../sql/statements.ts';
+import { statementsOf, withoutComments } from '../sql/statements.ts';
 import type { Catalogue } from './catalogue.ts';
-import { ConnectionStringError, targetOf } from './connection-string.ts';
-import { releaseOf, type Greeting, type Reply } from './session.ts';
-import { notSimulatedOption } from '../../userland/tools/real-flags.ts';
-
-export interface Options {
-  host: string | undefined;
-  port: number;
-  user: string;
-  password: string | undefined;
-  database: string | undefined;
-  readonly defaultDatabase: string | undefined;
-  readonly commands: string[];
-  file: string | undefined;
-  bare: boolean;
-  aligned: boolean;
-  quiet: boolean;
-  stopsAtError: boolean;
-  readonly operands: string[];
-}
+import { ConnectionStringError, targetOf, type Target } from './connection-string.ts';
+import { readOptions, reportIgnored, type Options } from './options.ts';
+import { releaseOf, type Batched, type Greeting, type Reply, type Request } from './session.ts';
 
 const encoder = new TextEncoder();
-
-/** `-U postgres`, `-Upostgres`, `--username=postgres`, `-tAc SQL`, `postgresql://user:password@host/database` */
-export function readOptions(process: Process): Options {
-  const { env } = process;
-  // Its -t is a timeout, and a server answers at once.
-  const isReadyCheck = toolName(process) === 'pg_isready';
-  const options: Options = {
-    host: env['PGHOST'],
-    port: Number(env['PGPORT'] ?? 5432),
-    user: env['PGUSER'] ?? 'root',
-    password: env['PGPASSWORD'],
-    database: undefined,
-    defaultDatabase: env['PGDATABASE'],
-    commands: [],
-    file: undefined,
-    bare: false,
-    aligned: true,
-    quiet: false,
-    stopsAtError: false,
-    operands: [],
-  };
-  const valued: Readonly<Record<string, (value: string) => void>> = {
-    h: (value) => (options.host = value),
-    p: (value) => (options.port = Number(value)),
-    U: (value) => (options.user = value),
-    d: (value) => (options.database = value),
-    c: (value) => options.commands.push(value),
-    f: (value) => (options.file = value),
-    v: (value) => (options.stopsAtError ||= /^ON_ERROR_STOP=(1|on)$/.test(value)),
-    ...(isReadyCheck ? { t: () => {} } : {}),
-  };
-  const long: Readonly<Record<string, string>> = {
-    host: 'h',
-    port: 'p',
-    username: 'U',
-    dbname: 'd',
-    command: 'c',
-    file: 'f',
-    set: 'v',
-    'tuples-only': 't',
-    'no-align': 'A',
-    quiet: 'q',
-    timeout: 't',
-    list: 'l',
-    password: 'W',
-    'no-password': 'w',
-    'no-psqlrc': 'X',
-  };
-  const flags: Readonly<Record<string, () => void>> = {
-    t: () => (options.bare = true),
-    A: () => (options.aligned = false),
-    q: () => (options.quiet = true),
-    l: () => options.commands.push('\\l'),
-    // A password is asked for when it is needed, and there is no .psqlrc.
-    W: () => {},
-    w: () => {},
-    X: () => {},
-  };
-  const setFlag = (letter: string, typed: string): void => {
-    if (!flags[letter]) throw notSimulatedOption(process, typed);
-    flags[letter]();
-  };
-  const args = process.argv.slice(1);
-  while (args.length > 0) {
-    const arg = args.shift()!;
-    const [, name, value] = /^--([\w-]+)(?:=(.*))?$/s.exec(arg) ?? [];
-    if (name !== undefined) {
-      const letter = long[name] ?? '';
-      if (valued[letter]) valued[letter](value ?? args.shift() ?? '');
-      else setFlag(letter, `--${name}`);
-    } else if (!arg.startsWith('-') || arg === '-') options.operands.push(arg);
-    else
-      for (let at = 1; at < arg.length; at++) {
-        const take = valued[arg[at]!];
-        if (!take) setFlag(arg[at]!, `-${arg[at]}`);
-        else {
-          take(at + 1 < arg.length ? arg.slice(at + 1) : (args.shift() ?? ''));
-          break;
-        }
-      }
-  }
-  return options;
-}
 
 /** Where a tool connects. The name of its database may be a URL, which overrides the other options. @throws PostgresError */
 export function withTarget(options: Options): Options & { database: string } {
@@ -143,9 +45,18 @@ export class PostgresConnection {
   /** Throws {@link PostgresError} with the words of libpq. */
   static async open(
     process: Process,
-    { host, port, user, password }: Pick<Options, 'host' | 'port' | 'user' | 'password'>,
+    {
+      host,
+      port,
+      user,
+      password,
+      sslMode,
+      ignored = [],
+    }: Pick<Options, 'host' | 'port' | 'user' | 'password'> &
+      Pick<Target, 'ignored'> & { sslMode?: string | undefined },
     database: string,
   ): Promise<PostgresConnection> {
+    for (const name of ignored) reportIgnored(process, `the connection option ${name}`);
     const { network } = process.world;
     const isLocal = host === undefined || host === '' || host.startsWith('/');
     const socket = `/var/run/postgresql/.s.PGSQL.${port}`;
@@ -164,12 +75,13 @@ export class PostgresConnection {
         `connection to server at "${host}" (${error.address ?? host}), port ${port} failed: ${error.code === 'ECONNREFUSED' ? 'Connection refused' : 'Connection timed out'}\n\tIs the server running on that host and accepting TCP/IP connections?`,
       );
     }
-    const own = new PostgresConnection(connection, { user, password, database });
-    const reply = await own.#ask(own.greeting);
-    if (reply.kind !== 'error') return own;
     const place = isLocal
       ? `on socket "${socket}"`
       : `at "${host}" (${connection.remoteAddress.split(':')[0]}), port ${port}`;
+    if (!isLocal && /^(require|verify)/.test(sslMode ?? '')) reportIgnored(process, `sslmode=${sslMode}`);
+    const own = new PostgresConnection(connection, { user, password, database });
+    const reply = await own.#ask(own.greeting);
+    if (reply.kind !== 'error') return own;
     if (reply.message !== 'password')
       throw new PostgresError(`connection to server ${place} failed: FATAL:  ${reply.message}`);
     if (!process.tty)
@@ -181,8 +93,9 @@ export class PostgresConnection {
   /** How the last statement left the transaction: part of the prompt. */
   block: Reply['block'];
 
-  async run(sql: string): Promise<SqlResult & Pick<Reply, 'warnings'>> {
-    const reply = await this.#ask(sql);
+  async run(request: string | Batched): Promise<SqlResult & Pick<Reply, 'warnings'>> {
+    const sql = typeof request === 'string' ? request : request.sql;
+    const reply = await this.#ask(request);
     this.block = reply.block;
     if (reply.kind !== 'error') return reply;
     const { at } = reply;
@@ -206,7 +119,7 @@ export class PostgresConnection {
     this.#connection.close();
   }
 
-  async #ask(what: Greeting | string | Catalogue): Promise<Reply> {
+  async #ask(what: Greeting | Request): Promise<Reply> {
     this.#connection.output.write(encoder.encode(`${JSON.stringify(what)}\n`));
     const line = await readLine(this.#connection.input);
     if (line === undefined)
@@ -256,16 +169,32 @@ class Psql {
   async run(): Promise<number> {
     const { commands, file } = this.#options;
     let status = 0;
-    for (const command of commands) status = await this.#all(command);
+    for (const command of commands) {
+      status = await this.#batch(command);
+      if (status !== 0 && this.#options.stopsAtError) return (this.#connection.close(), status);
+    }
     if (file !== undefined && file !== '-')
       await this.#all(
         this.#process.world.files.readText(file.startsWith('/') ? file : `${this.#process.cwd}/${file}`),
         `psql:${file}:`,
       );
-    else if (commands.length === 0)
+    else if (commands.length === 0 || file === '-')
       await (this.#process.tty ? this.#converse() : this.#all(await readAll(this.#process)));
     this.#connection.close();
     return this.#hasStopped ? 3 : status;
+  }
+
+  /** The statements of one -c end at the first error. */
+  async #batch(text: string): Promise<number> {
+    if (text.trim().startsWith('\\')) return this.#all(text);
+    const { whole, rest } = statementsOf(text, 'postgres');
+    const all = [...whole.map((sql) => `${sql};`), rest.trim()].filter(
+      (sql) => withoutComments(sql, 'postgres').trim() !== '',
+    );
+    if (all.length === 1) return this.#statement(all[0]!);
+    for (const [index, sql] of all.entries())
+      if ((await this.#statement({ sql, isLast: index === all.length - 1 })) !== 0) return 1;
+    return 0;
   }
 
   /** Statements end with a semicolon, backslash commands with their line. `place`: of which file, for errors. */
@@ -280,7 +209,7 @@ class Psql {
       pending += `${line}\n`;
       // A long statement is not split again at each of its lines.
       if (!line.includes(';')) continue;
-      const { whole, rest } = statementsOf(pending);
+      const { whole, rest } = statementsOf(pending, 'postgres');
       pending = rest;
       for (const sql of whole) {
         status = await this.#statement(`${sql};`, place && `${place}${index + 1}: `);
@@ -312,16 +241,16 @@ class Psql {
         await this.#command(line);
         continue;
       }
-      const { whole, rest } = statementsOf(`${pending}${typed.line}\n`);
+      const { whole, rest } = statementsOf(`${pending}${typed.line}\n`, 'postgres');
       pending = rest.trim() === '' ? '' : rest;
       for (const sql of whole) await this.#statement(`${sql};`);
     }
   }
 
-  async #statement(sql: string, place = ''): Promise<number> {
+  async #statement(sql: string | Batched, place = ''): Promise<number> {
     try {
       const result = await this.#connection.run(sql);
-      for (const warning of result.warnings ?? []) this.#process.error(`WARNING:  ${warning}\n`);
+      for (const warning of result.warnings ?? []) this.#process.error(`${place}${warning}\n`);
       if (result.kind === 'rows') this.#show(result.rows);
       if (result.tag && !this.#options.quiet) this.#process.print(`${result.tag}\n`);
       return 0;
@@ -347,13 +276,20 @@ class Psql {
   }
 
   async #command(line: string): Promise<number> {
-    const [command = '', name] = line.split(/\s+/);
+    const [command = '', name, ...others] = line.replace(/;$/, '').trim().split(/\s+/);
     const process = this.#process;
     const { user } = this.#connection.greeting;
+    const takesName = /^\\(c|connect|password|d\+?|x)$/.test(command) && !/[*?]/.test(name ?? '');
+    if (others.length > 0 || (name !== undefined && !takesName)) return this.#refuse(`${command} with these arguments`);
     if (command === '\\c' || command === '\\connect') return this.#connect(name ?? this.#connection.greeting.database);
     if (command === '\\password') return this.#changePassword(name ?? user);
     if (command === '\\x')
-      return (process.print(`Expanded display is ${(this.#expanded = !this.#expanded) ? 'on' : 'off'}.\n`), 0);
+      return (
+        process.print(
+          `Expanded display is ${(this.#expanded = name === undefined ? !this.#expanded : name === 'on') ? 'on' : 'off'}.\n`,
+        ),
+        0
+      );
     if (command === '\\conninfo')
       return (
         process.print(
@@ -393,7 +329,14 @@ class Psql {
       );
     }
     if (/^\\d\+?$/.test(command)) return this.#describe(name!);
-    return (process.error(`invalid command ${command}\n${process.tty ? 'Try \\? for help.\n' : ''}`), 1);
+    return this.#refuse(command);
+  }
+
+  #refuse(command: string): number {
+    this.#process.error(
+      `${reportNotSimulated(this.#process, { kind: 'syntax', what: `the psql command ${command}` })}\n`,
+    );
+    return 1;
   }
 
   async #connect(database: string): Promise<number> {
@@ -448,7 +391,7 @@ class Psql {
   }
 
   /** @param footer in place of the number of rows */
-  #show({ columns, rows }: Rows, title?: string, footer?: string): void {
+  #show({ columns, rows, areNumbers = [] }: Rows, title?: string, footer?: string): void {
     const { bare, aligned } = this.#options;
     const text = (cell: string | null): string => cell ?? '';
     if (!aligned)
@@ -462,13 +405,10 @@ class Psql {
       );
     const widthOf = (cell: string): number => Math.max(...cell.split('\n').map(({ length }) => length));
     const widths = columns.map((name, index) =>
-      rows.reduce((width, row) => Math.max(width, widthOf(text(row[index]!))), bare ? 0 : name.length),
+      rows.reduce((width, row) => Math.max(width, widthOf(text(row[index]!))), name.length),
     );
     const center = (word: string, width: number): string =>
       `${' '.repeat(Math.floor((width - word.length) / 2))}${word}`.padEnd(width);
-    const isNumber = columns.map(
-      (_, index) => rows.length > 0 && rows.every((row) => /^-?\d*(\.\d+)?$/.test(text(row[index]!))),
-    );
     const line = (cells: readonly string[]): string => `${cells.map((cell) => ` ${cell} `).join('|')}`;
     const body = rows
       .flatMap((row) => linesOfRow(row.map(text)))
@@ -477,7 +417,7 @@ class Psql {
           `${cells
             .map(({ part, goesOn }, index) => {
               const isLast = index === cells.length - 1;
-              const padded = isNumber[index]
+              const padded = areNumbers[index]
                 ? part.padStart(widths[index]!)
                 : isLast && !goesOn
                   ? part

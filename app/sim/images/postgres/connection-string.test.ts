@@ -7,7 +7,7 @@ it.each([
   ['postgres://db', { host: 'db' }],
   [
     'postgresql://a:p%40ss@db:5433/my-shop?sslmode=disable',
-    { user: 'a', password: 'p@ss', host: 'db', port: 5433, database: 'my-shop' },
+    { user: 'a', password: 'p@ss', host: 'db', port: 5433, database: 'my-shop', sslMode: 'disable' },
   ],
   ['postgresql:///shop?host=db', { host: 'db', database: 'shop' }],
   ["host=db dbname = 'my shop'", { host: 'db', database: 'my shop' }],

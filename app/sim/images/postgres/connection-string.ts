@@ -6,6 +6,9 @@ export interface Target {
   user?: string;
   password?: string;
   database?: string;
+  sslMode?: string;
+  /** Options that have no effect here. */
+  ignored?: string[];
 }
 
 /** The message is libpq's. */
@@ -14,9 +17,11 @@ export class ConnectionStringError extends Error {}
 const URL_PARTS =
   /^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/?]*)(?::([^/?]*))?(?:\/([^?]*))?(?:\?(.*))?$/s;
 const FIELDS = { host: 'host', hostaddr: 'host', user: 'user', password: 'password', dbname: 'database' } as const;
-/** Real options that change nothing here. */
+/** A server answers at once, and no statement shows a client's name. */
+const HARMLESS_OPTIONS = /^(connect_timeout|(fallback_)?application_name)$/;
+/** The rest of libpq's options. */
 const OTHER_OPTIONS =
-  /^(ssl\w*|connect_timeout|(fallback_)?application_name|client_encoding|options|keepalives\w*|tcp_user_timeout|target_session_attrs|channel_binding|gss\w+|load_balance_hosts|passfile|require_auth)$/;
+  /^(ssl\w*|client_encoding|options|keepalives\w*|tcp_user_timeout|target_session_attrs|channel_binding|gss\w+|load_balance_hosts|passfile|require_auth)$/;
 
 function decoded(text: string): string {
   if (/%(?![\da-f]{2})/i.test(text)) throw new ConnectionStringError(`invalid percent-encoded token: "${text}"`);
@@ -58,7 +63,9 @@ export function targetOf(text: string): Target {
       target.port = Number(value);
     } else if (name === 'sslmode' && !/^(disable|allow|prefer|require|verify-(ca|full))$/.test(value))
       throw new ConnectionStringError(`invalid sslmode value: "${value}"`);
-    else if (!OTHER_OPTIONS.test(name))
+    else if (name === 'sslmode') target.sslMode = value;
+    else if (OTHER_OPTIONS.test(name)) (target.ignored ??= []).push(name);
+    else if (!HARMLESS_OPTIONS.test(name))
       throw new ConnectionStringError(
         url ? `invalid URI query parameter: "${name}"` : `invalid connection option "${name}"`,
       );

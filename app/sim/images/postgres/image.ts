@@ -33,8 +33,9 @@ import {
 } from './rights.ts';
 import { SERVER_ID, unlessExcused } from '../server-rights.ts';
 import { DATA, ownerOf, rolesOf } from './roles.ts';
-import { buildOf, portOf, serveClient, sessionOf, storeOf, versionOf, wordsOf } from './session.ts';
+import { buildOf, serveClient, sessionOf, storeOf, versionOf, wordsOf } from './session.ts';
 import { claimDataDirectory } from './second-server.ts';
+import { portOf, reportIgnoredSettings } from './settings.ts';
 import { postgresTools } from './tools.ts';
 import { readFileVariables } from '../file-variables.ts';
 
@@ -146,7 +147,7 @@ function superuserRefusal(name: string): string | undefined {
 /** What is mounted there runs once, when the data directory is new. */
 function runScripts(process: Process, database: string): string | undefined {
   const { files } = process.world;
-  const warn = (text: string): void => process.error(`WARNING:  ${text}\n`);
+  const warn = (line: string): void => process.error(`${line}\n`);
   const greeting = { database, user: ownerOf(process) };
   const scripts = new InitScripts(process, () => sessionOf(process, greeting, new Transaction(storeOf(process)), warn));
   for (const path of files
@@ -195,6 +196,7 @@ function serve(process: Process): Promise<number> | number {
   const refusal =
     versionRefusal(process) ?? unlessExcused(process, startRefusal(process)) ?? claimDataDirectory(process);
   if (refusal) return (log(process, 1, refusal), 1);
+  reportIgnoredSettings(process);
   const port = portOf(process);
   log(process, 1, `starting ${buildOf(process)}`);
   log(process, 1, `listening on IPv4 address "0.0.0.0", port ${port}`);

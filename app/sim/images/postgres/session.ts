@@ -11,6 +11,7 @@ import { boundaryOf, Transaction } from '../sql/transaction.ts';
 import { isUnmodelled, reportLimit, reportUnmodelled, warningsTo } from '../sql/unmodelled.ts';
 import { listed, type Catalogue } from './catalogue.ts';
 import { alterRole, DATA, rolesOf } from './roles.ts';
+import { portOf, settingsOf } from './settings.ts';
 
 /** Who connects, and to which database. The first line on the wire. */
 export interface Greeting {
@@ -19,8 +20,17 @@ export interface Greeting {
   readonly database: string;
 }
 
+/** One of the statements that psql -c sends together. They are one transaction, unless they say otherwise. */
+export interface Batched {
+  readonly sql: string;
+  readonly isLast: boolean;
+}
+
+export type Request = string | Batched | Catalogue;
+
 /** Lines of JSON take the place of PostgreSQL's messages. `at`: where in the statement the trouble is. */
 export type Reply = ({ readonly kind: 'error'; readonly message: string; readonly at?: number } | SqlResult) & {
+  /** Each begins with its level, such as `NOTICE:`. */
   readonly warnings?: readonly string[];
   /** In a transaction, or in one that an error has ended: what psql shows in its prompt. */
   readonly block?: '*' | '!';
@@ -72,15 +82,20 @@ async function serveStatements(process: Process, connection: Connection, log: (t
     line = await readLine(connection.input)
   ) {
     await process.compute(0.1);
-    const sql = JSON.parse(line) as string | Catalogue;
-    const reply = client.answer(sql);
+    const request = JSON.parse(line) as Request;
+    const reply = client.answer(request);
     if (reply.kind === 'error')
       log(
-        `ERROR:  ${reply.message}${reply.at === undefined ? '' : ` at character ${reply.at + 1}`}\nSTATEMENT:  ${sql}`,
+        `ERROR:  ${reply.message}${reply.at === undefined ? '' : ` at character ${reply.at + 1}`}\nSTATEMENT:  ${sqlOf(request)}`,
       );
     answer(reply);
   }
   connection.close();
+}
+
+function sqlOf(request: Request): string {
+  if (typeof request === 'string') return request;
+  return 'sql' in request ? request.sql : '';
 }
 
 /** One client's statements, and the transaction that they stand in. models src/backend/access/transam/xact.c */
@@ -89,6 +104,8 @@ class Client {
   readonly #greeting: Greeting;
   readonly #transaction: Transaction;
   #hasFailed = false;
+  /** The open transaction is that of a batch, and ends with it. */
+  #isImplicit = false;
 
   constructor(process: Process, greeting: Greeting) {
     this.#process = process;
@@ -96,21 +113,39 @@ class Client {
     this.#transaction = new Transaction(storeOf(process));
   }
 
-  answer(asked: string | Catalogue): Reply {
+  answer(asked: Request): Reply {
     let reply: Reply;
     try {
-      reply = typeof asked === 'string' ? this.#run(asked) : this.#list(asked);
+      if (typeof asked === 'string') reply = this.#run(asked);
+      else reply = 'sql' in asked ? this.#runBatched(asked) : this.#list(asked);
     } catch (error) {
-      reply = failureOf(this.#process, typeof asked === 'string' ? asked : '', error);
+      reply = failureOf(this.#process, sqlOf(asked), error);
     }
+    if (reply.kind === 'error' && this.#isImplicit) this.#cross('ROLLBACK');
     if (reply.kind === 'error') this.#hasFailed = this.#transaction.isOpen;
     return this.#transaction.isOpen ? { ...reply, block: this.#hasFailed ? '!' : '*' } : reply;
   }
 
+  #runBatched({ sql, isLast }: Batched): Reply {
+    if (!this.#transaction.isOpen) {
+      this.#transaction.begin();
+      this.#isImplicit = true;
+    }
+    const reply = this.#run(sql);
+    if (isLast && this.#isImplicit && reply.kind !== 'error') this.#cross('COMMIT');
+    return reply;
+  }
+
   #run(sql: string): Reply {
-    const boundary = boundaryOf(sql);
-    if (boundary) return this.#cross(boundary);
-    return this.#hasFailed ? ABORTED : execute(this.#process, sql, this.#greeting, this.#transaction);
+    const boundary = boundaryOf(sql, 'postgres');
+    if (boundary) {
+      const reply = this.#cross(boundary);
+      return reply.kind === 'done' && /^\s*start/i.test(sql) ? { ...reply, tag: 'START TRANSACTION' } : reply;
+    }
+    if (this.#hasFailed) return ABORTED;
+    if (this.#isImplicit && alterRole(this.#process, sql, this.#greeting.user))
+      return { kind: 'done', tag: 'ALTER ROLE', count: 0 };
+    return execute(this.#process, sql, this.#greeting, this.#transaction);
   }
 
   #list(asked: Catalogue): Reply {
@@ -121,12 +156,13 @@ class Client {
   }
 
   #cross(boundary: 'BEGIN' | 'COMMIT' | 'ROLLBACK'): Reply {
-    const { isOpen } = this.#transaction;
+    const isOpen = this.#transaction.isOpen && !this.#isImplicit;
+    this.#isImplicit = false;
     const done = (tag: string, warning?: string): Reply => ({
       kind: 'done',
       tag,
       count: 0,
-      ...(warning === undefined ? {} : { warnings: [warning] }),
+      ...(warning === undefined ? {} : { warnings: [`WARNING:  ${warning}`] }),
     });
     if (boundary === 'BEGIN') {
       if (this.#hasFailed) return ABORTED;
@@ -148,7 +184,7 @@ const ABORTED: Reply = {
 };
 
 function execute(process: Process, sql: string, greeting: Greeting, transaction: Transaction): Reply {
-  const told = /^show\s+(\w+)/i.exec(sql);
+  const told = /^show\s+(\w+)\s*;?$/i.exec(sql);
   const settings: Readonly<Record<string, string>> = {
     server_version: versionOf(process),
     max_connections: '100',
@@ -157,55 +193,57 @@ function execute(process: Process, sql: string, greeting: Greeting, transaction:
     hba_file: `${process.env['PGDATA'] ?? DATA}/pg_hba.conf`,
     shared_buffers: '128MB',
   };
-  if (told)
-    return settings[told[1]!.toLowerCase()] === undefined
-      ? { kind: 'error', message: reportUnmodelled(process, sql) }
-      : { kind: 'rows', rows: { columns: [told[1]!.toLowerCase()], rows: [[settings[told[1]!.toLowerCase()]!]] } };
+  if (told) {
+    const name = told[1]!.toLowerCase();
+    // A setting that was given has no effect, so neither its value nor the default would be true.
+    const isIgnored = name !== 'port' && settingsOf(process).has(name);
+    if (isIgnored || !Object.hasOwn(settings, name))
+      return { kind: 'error', message: reportUnmodelled(process, sql, 'postgres') };
+    return { kind: 'rows', rows: { columns: [name], rows: [[settings[name]!]] } };
+  }
   const warnings: string[] = [];
-  return {
-    ...runSql(
-      sql,
-      sessionOf(process, greeting, transaction, (text) => warnings.push(text)),
-    ),
-    warnings,
-  };
+  const session = sessionOf(process, greeting, transaction, (line) => warnings.push(line));
+  return { ...runSql(sql, session), warnings };
 }
 
+/** @param tell gets a warning or notice with its level */
 export function sessionOf(
   process: Process,
   { database, user }: Pick<Greeting, 'database' | 'user'>,
   transaction: Transaction,
-  warn: Session['warn'],
+  tell: (line: string) => void,
 ): Session {
   return {
     transaction,
     database,
     dialect: 'postgres',
     release: parseFloat(versionOf(process)),
+    collation: process.world.image.userland === 'busybox' ? 'bytes' : 'en_US',
     known: (name) => knownTo(process, name, database, user),
     // A password cannot be rolled back here.
     alterAccount: (statement) => !transaction.isOpen && alterRole(process, statement, user),
-    ...warningsTo(process, warn),
+    ...warningsTo(process, (text) => tell(`WARNING:  ${text}`)),
+    inform: (text) => tell(`NOTICE:  ${text}`),
   };
 }
 
 function failureOf(process: Process, sql: string, error: unknown): Reply {
   if (!(error instanceof SqlError || error instanceof Refusal))
     return { kind: 'error', message: reportLimit(process, error) };
-  if (isUnmodelled(sql, error)) return { kind: 'error', message: reportUnmodelled(process, sql) };
-  const near =
-    error instanceof Refusal
-      ? error.words.near
-      : /^(syntax|no-table|no-column)$/.test(error.kind)
-        ? error.subject
-        : undefined;
-  const at = near === undefined ? -1 : sql.toLowerCase().lastIndexOf(near.toLowerCase());
-  return { kind: 'error', message: wordsOf(error), ...(at >= 0 ? { at } : {}) };
+  if (isUnmodelled(sql, error, 'postgres'))
+    return { kind: 'error', message: reportUnmodelled(process, sql, 'postgres') };
+  const endsEarly = error instanceof SqlError && error.kind === 'syntax' && error.subject === '' && sql.endsWith(';');
+  const mistake = endsEarly ? new SqlError('syntax', ';') : error;
+  const at = placeOf(mistake, sql);
+  return { kind: 'error', message: wordsOf(mistake), ...(at >= 0 ? { at } : {}) };
 }
 
-/** `-p 5433`, `-c port=5433`, `--port=5433`, or else PGPORT. */
-export function portOf({ argv, env }: Process): number {
-  return Number(/(?:^| )(?:-p ?|-c ?port=|--port=)(\d+)/.exec(argv.join(' '))?.[1] ?? (env['PGPORT'] || 5432));
+/** @returns -1 if psql shows no mark */
+function placeOf(error: SqlError | Refusal, sql: string): number {
+  const find = (near: string): number => sql.toLowerCase().lastIndexOf(near.toLowerCase());
+  if (error instanceof SqlError) return /^(syntax|no-table)$/.test(error.kind) ? find(error.subject) : -1;
+  const { at, near } = error.words;
+  return at ?? (near === undefined ? -1 : find(near));
 }
 
 export function versionOf({ world }: Process): string {
@@ -228,6 +266,8 @@ export function buildOf(process: Process): string {
 }
 
 function knownTo(process: Process, name: string, database: string, user: string): string | null | undefined {
+  if (name === 'gen_random_uuid()')
+    return process.world.ids.hex(30).replace(/^(.{8})(.{4})(.{3})(.{3})/, '$1-$2-4$3-8$4-');
   const now = process.world.clock.now();
   const { year, month, day, time } = dateParts(now);
   const date = `${year}-${month}-${day}`;
@@ -240,7 +280,6 @@ function knownTo(process: Process, name: string, database: string, user: string)
     current_user: user,
     'pg_is_in_recovery()': 'f',
     'inet_server_addr()': process.world.network.addresses[0] ?? '',
-    'gen_random_uuid()': process.world.ids.hex(32).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
   };
   return values[name];
 }
@@ -251,8 +290,6 @@ export function wordsOf(error: SqlError | Refusal): string {
   switch (kind) {
     case 'no-table':
       return `relation "${subject}" does not exist`;
-    case 'no-column':
-      return `column "${subject}" does not exist`;
     case 'exists':
       return `relation "${subject}" already exists`;
     case 'no-database':

@@ -1,6 +1,8 @@
 import type { Process } from '../../linux/processes/process.ts';
 import { observed } from '../../userland/tools/network/observed.ts';
-import { PostgresConnection, PostgresError, readOptions, withTarget, type Options } from './client.ts';
+import { quotedName } from '../sql/schema-text.ts';
+import { PostgresConnection, PostgresError, withTarget } from './client.ts';
+import { readOptions, type Options } from './options.ts';
 
 /** Runs a tool's work on a connection; what goes wrong is told under the tool's name. */
 async function connected(
@@ -34,30 +36,37 @@ const change =
     });
   };
 
-const quoted = (value: string | null): string =>
-  value === null ? 'NULL' : /^-?\d+(\.\d+)?$/.test(value) ? value : `'${value.replace(/'/g, "''")}'`;
+const quoted = (value: string | null, isNumber: boolean | undefined): string =>
+  value === null ? 'NULL' : isNumber && /^-?\d+(\.\d+)?$/.test(value) ? value : `'${value.replace(/'/g, "''")}'`;
 
 /** Statements that make the tables again. models src/bin/pg_dump, with --inserts */
 function dump(process: Process): Promise<number> {
   const options = readOptions(process);
+  const { file } = options;
+  const path = file === undefined || file.startsWith('/') ? file : `${process.cwd}/${file}`;
+  const print = (text: string): void => (path ? void process.world.files.write(path, text, true) : process.print(text));
   return connected(process, options, async (connection) => {
-    process.print('--\n-- PostgreSQL database dump\n--\n\n');
+    if (path) process.world.files.write(path, '');
+    print('--\n-- PostgreSQL database dump\n--\n\n');
     let [constraints, foreignKeys] = ['', ''];
     for (const [name] of await connection.list({ list: 'tables' })) {
       const [[create, insert, own, foreign] = []] = await connection.list({ list: 'dump', of: name! });
-      process.print(
+      print(
         `--\n-- Name: ${name}; Type: TABLE; Schema: public; Owner: ${connection.greeting.user}\n--\n\n${create}\n\n`,
       );
-      const result = await connection.run(`SELECT * FROM "${name}"`);
+      const result = await connection.run(`SELECT * FROM ${quotedName(name!, 'postgres')}`);
       if (result.kind === 'rows')
-        for (const row of result.rows.rows) process.print(`${insert} VALUES (${row.map(quoted).join(', ')});\n`);
-      process.print('\n');
+        for (const row of result.rows.rows)
+          print(
+            `${insert} VALUES (${row.map((value, at) => quoted(value, result.rows.areNumbers?.[at])).join(', ')});\n`,
+          );
+      print('\n');
       constraints += own;
       foreignKeys += foreign;
     }
     // Last, so that the order of the tables does not matter.
-    process.print(constraints + foreignKeys);
-    process.print('--\n-- PostgreSQL database dump complete\n--\n\n');
+    print(constraints + foreignKeys);
+    print('--\n-- PostgreSQL database dump complete\n--\n\n');
   });
 }
 

@@ -1,16 +1,18 @@
 // The text of a server's data file. Its first line holds all tables, and each further line the changes of one commit.
 // Releases up to 0.14.0 wrote only the first line.
+import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 import { bytesOf, Databases, type Change } from './databases.ts';
 import { Refusal } from './refusals.ts';
 import type { Column, Constraint, Definition, Dialect, Row, Value } from './schema.ts';
 import { Table } from './table.ts';
 import type { SqlType } from './types.ts';
-import { compare, NO_CELL } from './values.ts';
+import { keyOf, NO_CELL } from './values.ts';
 
 interface StoredTable {
   /** `isKey` marks the primary key where there are no `constraints`. */
   readonly columns: readonly (Column & { readonly isKey?: boolean })[];
   readonly constraints?: readonly Constraint[];
+  readonly keepsCase?: boolean | undefined;
   readonly rows: readonly Row[];
   /** Without them, the rows count from 0. */
   readonly ids?: readonly number[];
@@ -36,7 +38,9 @@ function entryOf(change: Change): Entry {
     return ['row', place.database, place.table, change.id, change.after ?? null, next];
   }
   const { place, after } = change;
-  const definition = after ? { columns: after.columns, constraints: after.constraints } : null;
+  const definition = after
+    ? { columns: after.columns, constraints: after.constraints, keepsCase: after.keepsCase }
+    : null;
   return ['table', place.database, place.table, definition, after?.next ?? 1];
 }
 
@@ -44,9 +48,9 @@ export const commitText = (changes: readonly Change[]): string => `\n${JSON.stri
 
 export function wholeText(databases: Databases): string {
   const stored = (table: Table): StoredTable => {
-    const { columns, constraints, next } = table;
+    const { columns, constraints, keepsCase, next } = table;
     const all = table.all();
-    return { columns, constraints, next, rows: all.map(([, row]) => row), ids: all.map(([id]) => id) };
+    return { columns, constraints, keepsCase, next, rows: all.map(([, row]) => row), ids: all.map(([id]) => id) };
   };
   const tablesOf = (database: string): object =>
     Object.fromEntries([...databases.tablesOf(database)!].map(([name, table]) => [name, stored(table)]));
@@ -65,9 +69,9 @@ export function readDataFile(text: string, dialect: Dialect): { databases: Datab
   for (const [database, tables] of Object.entries(JSON.parse(first) as Record<string, Record<string, StoredTable>>)) {
     replay(['database', database, true]);
     for (const [table, stored] of Object.entries(tables)) {
-      const { columns, next = 1, rows, ids } = stored;
+      const { columns, keepsCase, next = 1, rows, ids } = stored;
       const constraints = stored.constraints ?? earlierConstraints(table, stored, dialect);
-      replay(['table', database, table, { columns, constraints }, next]);
+      replay(['table', database, table, { columns, constraints, keepsCase }, next]);
       const { types } = databases.table({ database, table })!;
       for (const [index, row] of rows.entries()) {
         const kept = stored.constraints ? row : row.map((value, at) => earlierValue(value, types[at], dialect));
@@ -106,9 +110,9 @@ function earlierValue(value: Value, type: SqlType | undefined, dialect: Dialect)
   if (value === null || (type?.family !== 'boolean' && type?.family !== 'decimal')) return value;
   try {
     const spelled = type.accept(value, NO_CELL);
-    return type.family === 'boolean' || compare(spelled, value, dialect) === 0 ? spelled : value;
+    return type.family === 'boolean' || keyOf(spelled, type, dialect) === keyOf(value, type, dialect) ? spelled : value;
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof Refusal || error instanceof NotSimulatedError)) throw error;
     return value;
   }
 }

@@ -1,4 +1,5 @@
 // SQL's exact numbers, as text that keeps its scale: 1.10 + 2.20 is 3.30.
+import { notSimulated } from './error.ts';
 import type { Dialect } from './schema.ts';
 
 /** `digits` × 10^-`scale` */
@@ -12,11 +13,16 @@ const NUMBER = /^([-+]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([-+]?\d{1,3}))?$/i;
 export const isNumber = (text: string): boolean => NUMBER.test(text);
 
 function parse(text: string): Decimal {
-  const [, sign, whole, fraction = '', exponent = '0'] = NUMBER.exec(text)!;
+  const [, sign, whole, fraction = '', exponent = '0'] =
+    NUMBER.exec(text) ?? notSimulated('computing with a stored value that is no number');
   const digits = BigInt(`${sign}${whole}${fraction}`);
   const scale = fraction.length - Number(exponent);
   return scale < 0 ? { digits: digits * 10n ** BigInt(-scale), scale: 0 } : { digits, scale };
 }
+
+export const scaleOf = (text: string): number => parse(text).scale;
+
+export const isZero = (text: string): boolean => /^[-+]?[0.]+(e|$)/i.test(text);
 
 const abs = (value: bigint): bigint => (value < 0n ? -value : value);
 
@@ -61,12 +67,18 @@ export function multiply(left: string, right: string): string {
   return format({ digits: a.digits * b.digits, scale: a.scale + b.scale });
 }
 
-/** MySQL adds four decimals. PostgreSQL gives sixteen digits at least. */
+/** PostgreSQL gives sixteen digits at least. MySQL cuts off after a multiple of nine, and shows fewer. */
 export function divide(left: string, right: string, dialect: Dialect): string {
   const [a, b] = [parse(left), parse(right)];
-  const scale = dialect === 'postgres' ? postgresScale(a, b) : a.scale + 4;
-  const digits = roundedQuotient(a.digits * 10n ** BigInt(scale + b.scale), b.digits * 10n ** BigInt(a.scale));
-  return format({ digits, scale });
+  const scale = dialect === 'postgres' ? postgresScale(a, b) : mysqlScale(a, b);
+  const [dividend, divisor] = [a.digits * 10n ** BigInt(scale + b.scale), b.digits * 10n ** BigInt(a.scale)];
+  return format({ digits: dialect === 'postgres' ? roundedQuotient(dividend, divisor) : dividend / divisor, scale });
+}
+
+/** models strings/decimal.cc: do_div_mod */
+function mysqlScale(a: Decimal, b: Decimal): number {
+  const inWords = (scale: number): number => 9 * Math.ceil(scale / 9);
+  return Math.max(inWords(a.scale) + inWords(b.scale), inWords(a.scale + b.scale + 4));
 }
 
 /** It counts in groups of four digits. models src/backend/utils/adt/numeric.c: select_div_scale */
@@ -84,5 +96,5 @@ function postgresScale(a: Decimal, b: Decimal): number {
 
 export function compareNumbers(left: string, right: string): number {
   // Floating point is quick, and only wrong where it sees no difference.
-  return Number(left) - Number(right) || (left === right ? 0 : Number(subtract(left, right)));
+  return Number(left) - Number(right) || (left === right ? 0 : Math.sign(Number(parse(subtract(left, right)).digits)));
 }

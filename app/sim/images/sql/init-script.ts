@@ -26,11 +26,12 @@ export class InitScripts {
 
   /** @returns the mistake at which the file stopped */
   run(file: string): { readonly line: number; readonly error: SqlError | Refusal } | undefined {
-    // A command of psql ends with its line.
-    const text = withoutComments(file.replace(KEY_CHECKS_COMMENT, '$1')).replace(/^[ \t]*\\[^\n;]*/gm, '$&;');
-    const { whole, rest } = statementsOf(text);
     const session = { ...this.#session() };
-    for (const sql of [...whole, rest.trim()].filter((part) => part !== '' && !boundaryOf(part))) {
+    const { dialect } = session;
+    // A command of psql ends with its line.
+    const text = withoutComments(file.replace(KEY_CHECKS_COMMENT, '$1'), dialect).replace(/^[ \t]*\\[^\n;]*/gm, '$&;');
+    const { whole, rest } = statementsOf(text, dialect);
+    for (const sql of [...whole, rest.trim()].filter((part) => part !== '' && !boundaryOf(part, dialect))) {
       const database = SWITCH_DATABASE.exec(sql)?.[1];
       if (database !== undefined) {
         session.database = database;
@@ -48,10 +49,10 @@ export class InitScripts {
       if (result.kind === 'done' && session.dialect === 'postgres') this.#process.print(`${result.tag}\n`);
     } catch (error) {
       const isAnswer = error instanceof SqlError || error instanceof Refusal;
-      if (isAnswer && !this.#hasSkipped && !isUnmodelled(sql, error)) return error;
+      if (isAnswer && !this.#hasSkipped && !isUnmodelled(sql, error, session.dialect)) return error;
       this.#hasSkipped = true;
       this.#process.error(
-        `${isAnswer ? reportUnmodelled(this.#process, sql, true) : reportLimit(this.#process, error)}\n`,
+        `${isAnswer ? reportUnmodelled(this.#process, sql, session.dialect, true) : reportLimit(this.#process, error)}\n`,
       );
     }
     return undefined;

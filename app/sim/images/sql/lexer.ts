@@ -1,4 +1,5 @@
 import { SqlError } from './error.ts';
+import { isReserved } from './reserved-words.ts';
 import type { Dialect } from './schema.ts';
 
 /** `word` keeps its case; names in quotes are `name`, whatever stands in them. */
@@ -8,40 +9,75 @@ export interface Token {
   readonly at: number;
 }
 
-const TOKEN =
-  /\s+|--[^\n]*|\/\*[\s\S]*?\*\/|'((?:''|\\'|[^'])*)'|`([^`]*)`|"((?:""|[^"])*)"|((?:\d+(?:\.\d+)?|\.\d+)(?:[eE][-+]?\d{1,3}\b)?)|(@{0,2}[A-Za-z_]\w*)|(<=|>=|<>|!=|\|\||::|[-+*/%(),.;=<>~])/gy;
+/** A number that runs into a word, such as 0x1F, is no token. */
+const PLAIN =
+  /(?<number>(?:\d+(?:\.\d+)?|\.\d+)(?:[eE][-+]?\d{1,3})?(?![\w.]))|(?<word>@{0,2}[A-Za-z_]\w*)|(?<sign><=|>=|<>|!=|\|\||::|[-+*/%(),.;=<>~])/;
+/** Only in MySQL does a backslash escape, and "…" hold a text. */
+const POSTGRES_TOKEN = new RegExp(
+  `${/\s+|--[^\n]*|\/\*[^]*?\*\/|(?<text>'(?:''|[^'])*')|(?<name>"(?:""|[^"])+")/.source}|${PLAIN.source}`,
+  'y',
+);
+const MYSQL_TOKEN = new RegExp(
+  `${/\s+|(?:--(?!\S)|#)[^\n]*|\/\*[^]*?\*\/|(?<text>'(?:''|\\[^]|[^'\\])*'|"(?:""|\\[^]|[^"\\])*")|(?<name>`(?:``|[^`])+`)/.source}|${PLAIN.source}`,
+  'y',
+);
+const TYPES = ['text', 'name', 'number', 'word', 'sign'] as const;
+/** `\%` and `\_` keep their backslash, for LIKE. */
+const ESCAPES: Readonly<Record<string, string>> = {
+  0: '\0',
+  b: '\b',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  Z: '\x1a',
+  '%': '\\%',
+  _: '\\_',
+};
 
-/** @param quotesText "…" is text, as MySQL reads it, not a name */
-export function tokensOf(sql: string, quotesText: boolean): Token[] {
+function unquoted(written: string, hasEscapes: boolean): string {
+  const quote = written[0]!;
+  return written.slice(1, -1).replace(hasEscapes ? /\\[^]|''|""/g : /''|""|``/g, (pair) => {
+    if (pair.startsWith('\\')) return ESCAPES[pair[1]!] ?? pair[1]!;
+    return pair.startsWith(quote) ? quote : pair;
+  });
+}
+
+function tokensOf(sql: string, isPostgres: boolean): { tokens: Token[]; hasConditionalComment: boolean } {
+  const pattern = isPostgres ? POSTGRES_TOKEN : MYSQL_TOKEN;
   const tokens: Token[] = [];
-  TOKEN.lastIndex = 0;
-  while (TOKEN.lastIndex < sql.length) {
-    const at = TOKEN.lastIndex;
-    const match = TOKEN.exec(sql);
+  let hasConditionalComment = false;
+  pattern.lastIndex = 0;
+  while (pattern.lastIndex < sql.length) {
+    const at = pattern.lastIndex;
+    const match = pattern.exec(sql);
     if (!match) throw new SqlError('syntax', sql.slice(at));
-    const [, text, ticked, quoted, number, word, sign] = match;
-    if (text !== undefined) tokens.push({ type: 'text', text: text.replace(/''|\\'/g, "'"), at });
-    else if (ticked !== undefined) tokens.push({ type: 'name', text: ticked, at });
-    else if (quoted !== undefined)
-      tokens.push({ type: quotesText ? 'text' : 'name', text: quoted.replace(/""/g, '"'), at });
-    else if (number !== undefined) tokens.push({ type: 'number', text: number, at });
-    else if (word !== undefined) tokens.push({ type: 'word', text: word, at });
-    else if (sign !== undefined) tokens.push({ type: 'sign', text: sign, at });
+    const type = TYPES.find((name) => match.groups![name] !== undefined);
+    const isQuoted = type === 'text' || type === 'name';
+    if (type) tokens.push({ type, at, text: isQuoted ? unquoted(match[0], !isPostgres && type === 'text') : match[0] });
+    else hasConditionalComment ||= !isPostgres && match[0].startsWith('/*!');
   }
-  return [...tokens, { type: 'end', text: '', at: sql.length }];
+  return { tokens: [...tokens, { type: 'end', text: '', at: sql.length }], hasConditionalComment };
 }
 
 /** A statement's tokens, with a place in them. */
 export class Reader {
   readonly dialect: Dialect;
+  /** MySQL runs what stands in a comment that begins with `!`. */
+  readonly hasConditionalComment: boolean;
+  readonly #isStored: boolean;
   readonly #sql: string;
   readonly #tokens: readonly Token[];
   #at = 0;
 
-  constructor(sql: string, dialect: Dialect) {
+  /** @param options `isStored`: an earlier release may have let the text use reserved words as names */
+  constructor(sql: string, dialect: Dialect, { isStored = false } = {}) {
     this.dialect = dialect;
     this.#sql = sql;
-    this.#tokens = tokensOf(sql, dialect !== 'postgres');
+    this.#isStored = isStored;
+    ({ tokens: this.#tokens, hasConditionalComment: this.hasConditionalComment } = tokensOf(
+      sql,
+      dialect === 'postgres',
+    ));
   }
 
   get next(): Token {
@@ -82,10 +118,21 @@ export class Reader {
     if (this.next.type !== 'end') this.fail();
   }
 
+  get isNameNext(): boolean {
+    const { type, text } = this.next;
+    if (type !== 'word') return type === 'name';
+    return !text.startsWith('@') && (this.#isStored || !isReserved(text, this.dialect));
+  }
+
   name(): string {
+    return this.isNameNext ? this.anyName() : this.fail();
+  }
+
+  /** Where a reserved word is a name too. */
+  anyName(): string {
     const token = this.take();
     if (token.type !== 'name' && token.type !== 'word') this.fail(token);
-    return token.type === 'name' ? token.text : token.text.toLowerCase();
+    return token.type === 'name' || this.dialect !== 'postgres' ? token.text : token.text.toLowerCase();
   }
 
   /** Up to the closing parenthesis. */

@@ -1,8 +1,11 @@
 // Reads the columns and constraints of CREATE TABLE and ALTER TABLE.
-import { SqlError } from './error.ts';
-import { readExpression } from './expressions.ts';
+import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
+import { bindCondition } from './binder.ts';
+import { notSimulated, SqlError } from './error.ts';
+import type { Context, Expression } from './expression.ts';
 import { Reader } from './lexer.ts';
-import { repeatedColumn, repeatedConstraint, secondPrimaryKey } from './refusals.ts';
+import { readExpression, readValue } from './read-expression.ts';
+import { noKeyColumn, Refusal, repeatedColumn, repeatedConstraint, secondPrimaryKey } from './refusals.ts';
 import {
   ACTIONS,
   columnIndex,
@@ -13,6 +16,7 @@ import {
   type TableName,
 } from './schema.ts';
 import { readTableName, type Session } from './session.ts';
+import { Table } from './table.ts';
 import { readTypeText, typeOf } from './types.ts';
 
 type Unnamed<T> = T extends unknown ? Omit<T, 'name'> : never;
@@ -31,6 +35,7 @@ export class DefinitionReader {
   readonly #earlier: Definition | undefined;
   readonly #columns: Column[];
   readonly #clauses: Clause[] = [];
+  readonly #indexed: string[][] = [];
 
   /** @param earlier what ALTER TABLE adds to */
   constructor(reader: Reader, session: Session, place: TableName, earlier?: Definition) {
@@ -41,21 +46,35 @@ export class DefinitionReader {
     this.#columns = [...(earlier?.columns ?? [])];
   }
 
+  /** Whether an index that is not unique starts with this column. */
+  isIndexed(column: string): boolean {
+    return this.#indexed.some(([first]) => first!.toLowerCase() === column.toLowerCase());
+  }
+
+  /** Whether a key compares only the start of a column. */
+  hasPrefix = false;
+
   /** One column, constraint or index. */
   readItem(): void {
     const reader = this.#reader;
     if (this.#readConstraint(undefined)) return;
     const isIndex = reader.dialect !== 'postgres' && (reader.has('key') || reader.has('index'));
     // An index that is not unique changes no result.
-    if (isIndex) this.#readIndexColumns();
+    if (isIndex) this.#indexed.push(this.#readIndexColumns().columns);
     else this.#readColumn();
   }
 
   /** A constraint may name a column that comes after it, so they are completed last. */
-  finish(): Definition {
+  finish(context: Context): Definition {
+    const isPostgres = context.dialect === 'postgres';
+    const repeated = this.#columns.find(
+      ({ name }, at) => columnIndex(this.#columns.slice(0, at), name, isPostgres) >= 0,
+    );
+    if (repeated) throw repeatedColumn(this.#place, repeated.name, !this.#earlier);
+    for (const name of this.#indexed.flat()) this.#columnNamed(name, false);
     const constraints = [...(this.#earlier?.constraints ?? [])];
     for (const clause of this.#clauses) {
-      const rule = this.#resolved(clause);
+      const rule = this.#resolved(clause, context);
       if (!rule) continue;
       const isSecondKey = rule.kind === 'primary' && constraints.some(({ kind }) => kind === 'primary');
       if (isSecondKey) throw secondPrimaryKey(this.#place);
@@ -65,14 +84,13 @@ export class DefinitionReader {
     }
     const primary = constraints.find(({ kind }) => kind === 'primary')?.columns ?? [];
     const columns = this.#columns.map((one) => (primary.includes(one.name) ? { ...one, isRequired: true } : one));
-    return { columns, constraints };
+    return { columns, constraints, keepsCase: this.#earlier ? this.#earlier.keepsCase : true };
   }
 
   #readColumn(): void {
     const reader = this.#reader;
     const isPostgres = reader.dialect === 'postgres';
     const name = reader.name();
-    if (columnIndex(this.#columns, name) >= 0) throw repeatedColumn(this.#place, name, !this.#earlier);
     const type = readTypeText(reader);
     if (!typeOf(type, reader.dialect))
       this.#session.notice(`the SQL type ${type}`, `The column ${name} takes any text, without a check.`);
@@ -86,16 +104,19 @@ export class DefinitionReader {
     for (;;) {
       if (reader.has('not', 'null')) column = { ...column, isRequired: true };
       else if (!isPostgres && reader.has('auto_increment')) column = { ...column, counts: true, isRequired: true };
-      else if (reader.has('generated')) {
+      else if (isPostgres && reader.has('generated')) {
         const alwaysCounts = reader.has('always');
         if (!alwaysCounts) reader.expect('by', 'default');
         reader.expect('as', 'identity');
         column = { ...column, counts: true, isRequired: true, alwaysCounts };
       } else if (reader.has('default')) {
         const from = reader.next;
-        readExpression(reader, 3);
+        if (column.byDefault !== undefined) reader.fail();
+        readValue(reader);
         column = { ...column, byDefault: reader.textSince(from) };
-      } else if (!reader.has('null') && !this.#readConstraint(name)) break;
+      } else if (reader.has('null')) {
+        if (column.isRequired) reader.fail();
+      } else if (!this.#readConstraint(name)) break;
     }
     this.#columns.push(column);
   }
@@ -103,6 +124,7 @@ export class DefinitionReader {
   /** @returns whether one came next */
   #readConstraint(inColumn: string | undefined): boolean {
     const reader = this.#reader;
+    const isPostgres = reader.dialect === 'postgres';
     let name = reader.has('constraint') ? reader.name() : undefined;
     const keyColumns = (): string[] => {
       if (inColumn !== undefined) return [inColumn];
@@ -112,7 +134,7 @@ export class DefinitionReader {
     };
     let rule: Clause['rule'];
     if (reader.has('primary', 'key')) rule = { kind: 'primary', columns: keyColumns() };
-    else if (reader.has('unique', 'key') || reader.has('unique', 'index') || reader.has('unique'))
+    else if ((!isPostgres && (reader.has('unique', 'key') || reader.has('unique', 'index'))) || reader.has('unique'))
       rule = { kind: 'unique', columns: keyColumns() };
     else if (reader.has('check')) rule = { kind: 'check', columns: [], condition: reader.enclosedText() };
     else if (inColumn === undefined ? reader.has('foreign', 'key') : reader.isNext('references'))
@@ -130,12 +152,15 @@ export class DefinitionReader {
     reader.expect('(');
     do {
       columns.push(reader.name());
-      if (reader.isNext('('))
+      if (reader.dialect === 'postgres') continue;
+      if (reader.isNext('(')) {
+        this.hasPrefix = true;
         this.#session.notice(`an index on the first ${reader.enclosedText()} characters`, 'Whole values are compared.');
+      }
       if (!reader.has('asc')) reader.has('desc');
     } while (reader.has(','));
     reader.expect(')');
-    if (reader.has('using')) reader.name();
+    if (reader.dialect !== 'postgres' && reader.has('using')) reader.name();
     return { name, columns };
   }
 
@@ -161,14 +186,14 @@ export class DefinitionReader {
     };
   }
 
-  #columnNamed(name: string): string {
-    const column = this.#columns[columnIndex(this.#columns, name)];
-    if (!column) throw new SqlError('no-column', name);
+  #columnNamed(name: string, isForeign: boolean): string {
+    const column = this.#columns[columnIndex(this.#columns, name, this.#session.dialect === 'postgres')];
+    if (!column) throw noKeyColumn(name, isForeign);
     return column.name;
   }
 
   /** Undefined: it is not enforced, and the client has been told. */
-  #resolved({ rule, inColumn }: Clause): Clause['rule'] | undefined {
+  #resolved({ rule, inColumn }: Clause, context: Context): Clause['rule'] | undefined {
     const { dialect, release } = this.#session;
     const ignored =
       (rule.kind === 'check' && release < 8 && 'CHECK') ||
@@ -179,23 +204,33 @@ export class DefinitionReader {
       );
       return undefined;
     }
-    const columns = rule.kind === 'check' ? this.#columnsReadBy(rule.condition) : rule.columns;
-    return columns && { ...rule, columns: [...new Set(columns.map((name) => this.#columnNamed(name)))] };
+    const columns = rule.kind === 'check' ? this.#columnsReadBy(rule.condition, context) : rule.columns;
+    if (dialect === 'mysql' && rule.kind === 'check' && inColumn && columns?.some((name) => name !== inColumn))
+      notSimulated("a column's CHECK that names another column");
+    return (
+      columns && {
+        ...rule,
+        columns: [...new Set(columns.map((name) => this.#columnNamed(name, rule.kind === 'foreign')))],
+      }
+    );
   }
 
-  /** Tries the condition on a row of nulls. */
-  #columnsReadBy(condition: string): string[] | undefined {
-    const read: string[] = [];
-    const column = (name: string): { value: null } | undefined =>
-      columnIndex(this.#columns, name) < 0 ? undefined : (read.push(name), { value: null });
+  #columnsReadBy(condition: string, context: Context): string[] | undefined {
+    const table = new Table(this.#place, { columns: this.#columns, constraints: [] }, context.dialect);
+    const namesIn = ({ column, parts }: Expression): string[] =>
+      column ? [this.#columns[column.at]!.name] : parts.flatMap(namesIn);
     try {
-      const reader = new Reader(condition, this.#session.dialect);
-      const expression = readExpression(reader);
+      const reader = new Reader(condition, context.dialect);
+      const syntax = readExpression(reader);
       reader.expectEnd();
-      expression({ column, known: (name) => this.#session.known(name) });
-      return read;
+      const isTest = syntax.kind === 'operator' && !/^([-+*/%]|negate)$/.test(syntax.sign);
+      if (context.dialect === 'mysql' && !isTest) reader.fail();
+      const scope = { sources: [{ table, alias: this.#place.table }], clause: 'field list' } as const;
+      return namesIn(bindCondition(syntax, 'CHECK', scope, context));
     } catch (error) {
-      if (!(error instanceof SqlError) || error.kind !== 'syntax') throw error;
+      if (error instanceof Refusal && context.dialect !== 'postgres')
+        notSimulated('this condition of a CHECK constraint');
+      if (!(error instanceof NotSimulatedError || error instanceof SqlError)) throw error;
       this.#session.notice('this condition of a CHECK constraint', 'The constraint is not enforced.');
       return undefined;
     }
@@ -209,7 +244,7 @@ export class DefinitionReader {
     const candidate = (number: number): string => {
       if (dialect === 'postgres') {
         const suffix = { primary: 'pkey', unique: 'key', check: 'check', foreign: 'fkey' }[kind];
-        const isAboutTable = kind === 'primary' || (kind === 'check' && columns.length > 1);
+        const isAboutTable = kind === 'primary' || (kind === 'check' && columns.length !== 1);
         return [table, ...(isAboutTable ? [] : columns), `${suffix}${number - 1 || ''}`].join('_');
       }
       if (kind === 'unique') return number === 1 ? columns[0]! : `${columns[0]}_${number}`;

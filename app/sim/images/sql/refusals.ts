@@ -8,6 +8,8 @@ interface Words {
   readonly postgres: string;
   /** What psql's mark points at in the statement. */
   readonly near?: string;
+  /** The same as an offset, where it is known. */
+  readonly at?: number | undefined;
   readonly mysql: MysqlWords;
   /** Where it differs from MySQL. */
   readonly mariadb?: MysqlWords;
@@ -33,6 +35,71 @@ const listed = (row: Row): string => row.map((value) => value ?? 'null').join(',
 const failingRow = (row: Row): string =>
   `\nDETAIL:  Failing row contains (${listed(row.map((value) => value && value.replace(/^(.{64}).+/s, '$1...')))}).`;
 const key = (columns: readonly string[], values: Row): string => `Key (${columns.join(', ')})=(${listed(values)})`;
+
+/** For mistakes that MySQL does not refuse, or whose message is not simulated there. */
+const ofPostgres = (postgres: string, more: Partial<Words> = {}): Refusal =>
+  new Refusal({ postgres, mysql: [1105, 'HY000', postgres], ...more });
+
+export const ofMysql = (...mysql: MysqlWords): Refusal => new Refusal({ postgres: mysql[2], mysql });
+
+// ── names and types ──
+
+/** As MySQL's messages name it. To MySQL, those of one word are a field list too. */
+export type Clause = keyof typeof MARIADB_CLAUSES;
+
+const MARIADB_CLAUSES = {
+  'field list': 'SELECT',
+  set: 'SET',
+  insert: 'INSERT INTO',
+  values: 'VALUES',
+  'on clause': 'ON',
+  'where clause': 'WHERE',
+  'group statement': 'GROUP BY',
+  'having clause': 'HAVING',
+  'order clause': 'ORDER BY',
+};
+
+/** @param subject PostgreSQL's words for the column */
+export const noColumn = (name: string, clause: Clause, subject: string, at?: number): Refusal =>
+  new Refusal({
+    postgres: `${subject} does not exist`,
+    at,
+    mysql: [1054, '42S22', `Unknown column '${name}' in '${clause.includes(' ') ? clause : 'field list'}'`],
+    mariadb: [1054, '42S22', `Unknown column '${name}' in '${MARIADB_CLAUSES[clause]}'`],
+  });
+
+/** @param hasAlias the statement reads that table under another name */
+export const noSource = ({ words }: Refusal, table: string, hasAlias: boolean): Refusal =>
+  new Refusal({
+    ...words,
+    postgres: `${hasAlias ? 'invalid reference to' : 'missing'} FROM-clause entry for table "${table}"`,
+  });
+
+export const ambiguousColumn = (name: string, clause: Clause, at: number): Refusal =>
+  new Refusal({
+    postgres: `column reference "${name}" is ambiguous`,
+    at,
+    mysql: [1052, '23000', `Column '${name}' in ${clause} is ambiguous`],
+    mariadb: [1052, '23000', `Column '${name}' in ${MARIADB_CLAUSES[clause]} is ambiguous`],
+  });
+
+export const ungroupedColumn = (name: string): Refusal =>
+  ofPostgres(`column "${name}" must appear in the GROUP BY clause or be used in an aggregate function`);
+
+export const noOperator = (left: string, sign: string, right: string): Refusal =>
+  ofPostgres(
+    `operator does not exist: ${left} ${sign} ${right}\nHINT:  No operator matches the given name and argument types. You might need to add explicit type casts.`,
+  );
+
+export const notBoolean = (clause: string, type: string): Refusal =>
+  ofPostgres(`argument of ${clause} must be type boolean, not type ${type}`);
+
+export const wrongColumnType = (column: string, type: string, given: string, what = 'expression'): Refusal =>
+  ofPostgres(
+    `column "${column}" is of type ${type} but ${what} is of type ${given}\nHINT:  You will need to rewrite or cast the expression.`,
+  );
+
+export const unevenValues = (): Refusal => ofPostgres('VALUES lists must all be the same length');
 
 // ── values ──
 
@@ -120,19 +187,27 @@ export const duplicateKey = (place: TableName, { name, columns }: UniqueKey, val
     mariadb: [1062, '23000', `Duplicate entry '${values.join('-')}' for key '${name}'`],
   });
 
-const failedKey = (child: TableName, foreign: ForeignKey): string =>
-  `a foreign key constraint fails (${ticked(child)}, ${constraintText(foreign, child, 'mysql')})`;
+function failedKey(
+  code: number,
+  what: string,
+  child: TableName,
+  foreign: ForeignKey,
+): Pick<Words, 'mysql' | 'mariadb'> {
+  const message = `Cannot ${what} row: a foreign key constraint fails (${ticked(child)}, ${constraintText(foreign, child, 'mysql')})`;
+  return { mysql: [code, '23000', message], mariadb: [code, '23000', message.replace(/ ON \w+ RESTRICT/g, '')] };
+}
 
 export const missingParent = (child: TableName, foreign: ForeignKey, values: Row): Refusal =>
   new Refusal({
     postgres: `insert or update on table "${child.table}" violates foreign key constraint "${foreign.name}"\nDETAIL:  ${key(foreign.columns, values)} is not present in table "${foreign.parent.table}".`,
-    mysql: [1452, '23000', `Cannot add or update a child row: ${failedKey(child, foreign)}`],
+    ...failedKey(1452, 'add or update a child', child, foreign),
   });
 
-export const stillReferenced = (child: TableName, foreign: ForeignKey, values: Row): Refusal =>
+/** @param isRestrict PostgreSQL has words of its own for that action since version 18 */
+export const stillReferenced = (child: TableName, foreign: ForeignKey, values: Row, isRestrict: boolean): Refusal =>
   new Refusal({
-    postgres: `update or delete on table "${foreign.parent.table}" violates foreign key constraint "${foreign.name}" on table "${child.table}"\nDETAIL:  ${key(foreign.parentColumns, values)} is still referenced from table "${child.table}".`,
-    mysql: [1451, '23000', `Cannot delete or update a parent row: ${failedKey(child, foreign)}`],
+    postgres: `update or delete on table "${foreign.parent.table}" violates ${isRestrict ? 'RESTRICT setting of ' : ''}foreign key constraint "${foreign.name}" on table "${child.table}"\nDETAIL:  ${key(foreign.parentColumns, values)} is ${isRestrict ? '' : 'still '}referenced from table "${child.table}".`,
+    ...failedKey(1451, 'delete or update a parent', child, foreign),
   });
 
 // ── definitions ──
@@ -218,6 +293,36 @@ export const truncatesParent = (child: TableName, { name, parent }: ForeignKey):
       `Cannot truncate a table referenced in a foreign key constraint (${ticked(child)}, CONSTRAINT \`${name}\`)`,
     ],
   });
+
+export const noTableToDrop = (missing: readonly TableName[]): Refusal =>
+  new Refusal({
+    postgres: `table "${missing[0]!.table}" does not exist`,
+    mysql: [1051, '42S02', `Unknown table '${missing.map(({ database, table }) => `${database}.${table}`).join()}'`],
+  });
+
+export const noDatabaseToDrop = (name: string): Refusal =>
+  new Refusal({
+    postgres: `database "${name}" does not exist`,
+    mysql: [1008, 'HY000', `Can't drop database '${name}'; database doesn't exist`],
+  });
+
+export const noColumnToDrop = ({ table }: TableName, name: string): Refusal =>
+  new Refusal({
+    postgres: `column "${name}" of relation "${table}" does not exist`,
+    mysql: [1091, '42000', `Can't DROP '${name}'; check that column/key exists`],
+    mariadb: [1091, '42000', `Can't DROP COLUMN \`${name}\`; check that it exists`],
+  });
+
+export const noKeyColumn = (name: string, isForeign: boolean): Refusal =>
+  new Refusal({
+    postgres: `column "${name}" ${isForeign ? 'referenced in foreign key constraint' : 'named in key'} does not exist`,
+    mysql: [1072, '42000', `Key column '${name}' doesn't exist in table`],
+  });
+
+export const dropsOpenDatabase = (): Refusal => ofPostgres('cannot drop the currently open database');
+
+export const insideTransaction = (statement: string): Refusal =>
+  ofPostgres(`${statement} cannot run inside a transaction block`);
 
 export const secondPrimaryKey = ({ table }: TableName): Refusal =>
   new Refusal({

@@ -1,10 +1,11 @@
 // A definition as SQL, for dumps, descriptions and messages.
+import { isReserved } from './reserved-words.ts';
 import type { Column, Constraint, Definition, Dialect, ForeignKey, TableName } from './schema.ts';
 
-/** pg_dump quotes only where it must. Of the reserved words, these are the ones that people choose as names. */
+/** pg_dump quotes only where it must. */
 export function quotedName(name: string, dialect: Dialect): string {
-  if (dialect !== 'postgres') return `\`${name}\``;
-  const isPlain = /^[a-z_][a-z\d_]*$/.test(name) && !/^(user|order|group|check|unique|primary|constraint)$/.test(name);
+  if (dialect !== 'postgres') return `\`${name.replaceAll('`', '``')}\``;
+  const isPlain = /^[a-z_][a-z\d_]*$/.test(name) && !isReserved(name, dialect);
   return isPlain ? name : `"${name.replaceAll('"', '""')}"`;
 }
 
@@ -52,7 +53,10 @@ function mysqlColumnText({ name, type, isRequired, byDefault, counts }: Column):
 }
 
 /** What MySQL answers to SHOW CREATE TABLE. */
-export function mysqlTableText({ columns, constraints }: Definition, place: TableName): string {
+export function mysqlTableText(
+  { columns, constraints, next }: Definition & { next: number },
+  place: TableName,
+): string {
   const lines = [...columns.map(mysqlColumnText), ...constraints.map((one) => constraintText(one, place, 'mysql'))];
-  return `CREATE TABLE \`${place.table}\` (\n  ${lines.join(',\n  ')}\n) ENGINE=InnoDB`;
+  return `CREATE TABLE \`${place.table}\` (\n  ${lines.join(',\n  ')}\n) ENGINE=InnoDB${next > 1 ? ` AUTO_INCREMENT=${next}` : ''}`;
 }

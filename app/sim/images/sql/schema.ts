@@ -56,6 +56,8 @@ export type Constraint = UniqueKey | Check | ForeignKey;
 export interface Definition {
   readonly columns: readonly Column[];
   readonly constraints: readonly Constraint[];
+  /** Without it, the table is from a release up to 0.15.0, which put MySQL's unquoted names in lower case. */
+  readonly keepsCase?: boolean | undefined;
 }
 
 export const isUniqueKey = (constraint: Constraint): constraint is UniqueKey =>
@@ -65,8 +67,10 @@ export const isForeignKey = (constraint: Constraint): constraint is ForeignKey =
 
 export const isSameTable = (a: TableName, b: TableName): boolean => a.database === b.database && a.table === b.table;
 
-/** PostgreSQL has folded unquoted names already, and MySQL ignores the case of a column's. @returns -1 without one */
-export function columnIndex(columns: readonly Column[], name: string): number {
+/** @param isExact as in PostgreSQL, which has folded unquoted names already @returns -1 without one */
+export function columnIndex(columns: readonly Column[], name: string, isExact = false): number {
   const exact = columns.findIndex((column) => column.name === name);
-  return exact >= 0 ? exact : columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase());
+  return exact >= 0 || isExact
+    ? exact
+    : columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase());
 }

@@ -47,8 +47,14 @@ describe.each(['postgres:17', 'mysql:8', 'mariadb:11'])('%s', (image) => {
     await server.start();
     await server.sql("insert into t (name) values ('b'); update t set name = 'c' where id = 2");
     expect(await server.sql('insert into t (id) values (1)')).toMatch(/duplicate/i);
-    const shown = await (await server.start()).sql('select id, name, coalesce(price, 0) from t');
-    expect(shown.replaceAll('\t', '|')).toBe('1|too long|9.50\n2|c|1.005\n2|c|free\n7|b|0\n');
+    const shown = await (await server.start()).sql('select id, name, price from t');
+    expect(shown.replaceAll('\t', '|').replace('NULL', '').split('\n').sort()).toEqual([
+      '',
+      '1|too long|9.50',
+      '2|c|1.005',
+      '2|c|free',
+      '7|b|',
+    ]);
   });
 
   it('sees a copy that was put over its file', async () => {

@@ -1,6 +1,5 @@
 import { billSteps } from '../../linux/processes/step-budget.ts';
-import { isNumber } from './decimal.ts';
-import { SqlError } from './error.ts';
+import { noColumn } from './refusals.ts';
 import {
   columnIndex,
   type Column,
@@ -11,13 +10,11 @@ import {
   type TableName,
 } from './schema.ts';
 import { typeOf, type SqlType } from './types.ts';
-import { compare } from './values.ts';
+import { keyOf, shown } from './values.ts';
 
 export type NumberedRow = readonly [id: number, row: Row];
 
-/** Values that any comparison calls equal have the same key. */
-const indexKey = (values: Row): string =>
-  values.map((value) => (value !== null && isNumber(value) ? Number(value) : value?.trimEnd().toLowerCase())).join();
+const NONE: ReadonlySet<number> = new Set();
 
 interface Index {
   readonly positions: readonly number[];
@@ -29,6 +26,7 @@ export class Table implements Definition {
   readonly place: TableName;
   readonly columns: readonly Column[];
   readonly constraints: readonly Constraint[];
+  readonly keepsCase: boolean | undefined;
   readonly types: readonly (SqlType | undefined)[];
   /** The next number that a column gives itself. Like a sequence, it is not rolled back. */
   next = 1;
@@ -38,10 +36,11 @@ export class Table implements Definition {
   /** Made at the first look-up by some columns. */
   readonly #indexes = new Map<string, Index>();
 
-  constructor(place: TableName, { columns, constraints }: Definition, dialect: Dialect) {
+  constructor(place: TableName, { columns, constraints, keepsCase }: Definition, dialect: Dialect) {
     this.place = place;
     this.columns = columns;
     this.constraints = constraints;
+    this.keepsCase = keepsCase;
     this.types = columns.map(({ type }) => typeOf(type, dialect));
     this.#dialect = dialect;
   }
@@ -52,12 +51,16 @@ export class Table implements Definition {
 
   position(column: string): number {
     const at = columnIndex(this.columns, column);
-    if (at < 0) throw new SqlError('no-column', column);
+    if (at < 0) throw noColumn(column, 'field list', `column "${column}" of relation "${this.place.table}"`);
     return at;
   }
 
   valuesOf(row: Row, columns: readonly string[]): Row {
     return columns.map((column) => row[this.position(column)] ?? null);
+  }
+
+  shown(row: Row): Row {
+    return row.map((value, at) => (this.types[at] ? shown(value, this.types[at]) : value));
   }
 
   get(id: number): Row | undefined {
@@ -72,26 +75,42 @@ export class Table implements Definition {
 
   /** The rows with these values. Null equals nothing. */
   find(columns: readonly string[], values: Row): NumberedRow[] {
-    if (values.includes(null)) return [];
-    const { positions, ids } = this.#index(columns);
-    const isEqual = (row: Row, at: number, value: string): boolean =>
-      row[at] !== null && compare(row[at]!, value, this.#dialect, this.types[at]?.family) === 0;
-    return [...(ids.get(indexKey(values)) ?? [])]
-      .sort((a, b) => a - b)
-      .map((id): NumberedRow => [id, this.#rows.get(id)!])
-      .filter(([, row]) => positions.every((at, index) => isEqual(row, at, values[index]!)));
+    return [...this.#idsWith(columns, values)].sort((a, b) => a - b).map((id) => [id, this.#rows.get(id)!]);
+  }
+
+  count(columns: readonly string[], values: Row): number {
+    return this.#idsWith(columns, values).size;
   }
 
   /** Without a row, removes it. */
   put(id: number, row: Row | undefined): void {
     const before = this.#rows.get(id);
     for (const index of this.#indexes.values()) {
-      if (before) leave(index, id, before);
-      if (row) enter(index, id, row);
+      if (before) leave(index, id, this.#keyIn(index, before));
+      if (row) enter(index, id, this.#keyIn(index, row));
     }
     if (row) this.#rows.set(id, row);
     else this.#rows.delete(id);
     this.nextId = Math.max(this.nextId, id + 1);
+  }
+
+  #idsWith(columns: readonly string[], values: Row): ReadonlySet<number> {
+    if (values.includes(null)) return NONE;
+    const index = this.#index(columns);
+    return index.ids.get(this.#key(index, values)) ?? NONE;
+  }
+
+  #key({ positions }: Index, values: Row): string {
+    return JSON.stringify(
+      values.map((value, index) => value && keyOf(value, this.types[positions[index]!], this.#dialect)),
+    );
+  }
+
+  #keyIn(index: Index, row: Row): string {
+    return this.#key(
+      index,
+      index.positions.map((at) => row[at] ?? null),
+    );
   }
 
   #index(columns: readonly string[]): Index {
@@ -99,21 +118,17 @@ export class Table implements Definition {
     const known = this.#indexes.get(positions.join());
     if (known) return known;
     const index: Index = { positions, ids: new Map() };
-    for (const [id, row] of this.all()) enter(index, id, row);
+    for (const [id, row] of this.all()) enter(index, id, this.#keyIn(index, row));
     this.#indexes.set(positions.join(), index);
     return index;
   }
 }
 
-const keyIn = ({ positions }: Index, row: Row): string => indexKey(positions.map((at) => row[at] ?? null));
-
-function enter(index: Index, id: number, row: Row): void {
-  const key = keyIn(index, row);
+function enter(index: Index, id: number, key: string): void {
   index.ids.set(key, (index.ids.get(key) ?? new Set<number>()).add(id));
 }
 
-function leave(index: Index, id: number, row: Row): void {
-  const key = keyIn(index, row);
+function leave(index: Index, id: number, key: string): void {
   const ids = index.ids.get(key)!;
   ids.delete(id);
   if (ids.size === 0) index.ids.delete(key);

@@ -1,14 +1,20 @@
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 import type { Change, Databases } from './databases.ts';
+import { checkChildren, checkParents, checkUnique } from './keys.ts';
 import { Refusal } from './refusals.ts';
+import type { Dialect } from './schema.ts';
+import type { Server } from './session.ts';
+import { withoutComments } from './statements.ts';
 import type { SqlStore } from './store.ts';
 import { Writer } from './writer.ts';
 
 /** `BEGIN`, `START TRANSACTION`, `COMMIT`, `END`, `ROLLBACK`, `ABORT` and nothing else, as the word that PostgreSQL answers. */
-export function boundaryOf(sql: string): 'BEGIN' | 'COMMIT' | 'ROLLBACK' | undefined {
-  const word = /^(begin|start\s+transaction|commit|end|rollback|abort)(?:\s+(?:work|transaction))?\s*;?$/i
-    .exec(sql.trim())?.[1]
-    ?.toLowerCase();
+export function boundaryOf(sql: string, dialect: Dialect): 'BEGIN' | 'COMMIT' | 'ROLLBACK' | undefined {
+  const pattern =
+    dialect === 'postgres'
+      ? /^(start(?=\s+transaction)|begin|commit|end|rollback|abort)(?:\s+(?:work|transaction))?\s*;?$/i
+      : /^(start\s+transaction(?!\s+work)|begin|commit|rollback)(?:\s+work)?\s*;?$/i;
+  const word = pattern.exec(withoutComments(sql, dialect).trim())?.[1]?.toLowerCase();
   if (word === undefined) return undefined;
   return /^(begin|start)/.test(word) ? 'BEGIN' : /^(commit|end)$/.test(word) ? 'COMMIT' : 'ROLLBACK';
 }
@@ -37,14 +43,14 @@ export class Transaction {
   }
 
   /** One statement, which changes all or nothing. */
-  run<T>(statement: (writer: Writer) => T): T {
+  run<T>(server: Server, statement: (writer: Writer) => T): T {
     const databases = this.read();
     const { bytes } = databases;
     const start = this.#changes.length;
     try {
-      const writer = this.#writer(databases);
+      const writer = new Writer(databases, this.#changes, server, this.checksForeignKeys);
       const result = statement(writer);
-      writer.checkKeys(this.#changes.slice(start));
+      writer.checkForeignKeys(this.#changes.slice(start));
       this.#store.checkSize(bytes);
       if (!this.#isOpen) this.commit();
       return result;
@@ -73,8 +79,17 @@ export class Transaction {
     this.#isOpen = false;
   }
 
-  #writer(databases: Databases): Writer {
-    return new Writer(databases, this.#changes, this.#store.dialect, this.checksForeignKeys);
+  /** Another client may have used or removed a key meanwhile. */
+  #checkKeys(databases: Databases): void {
+    for (const change of this.#changes) {
+      if (change.kind !== 'row' || databases.table(change.table.place) !== change.table) continue;
+      const { table, id, before, after } = change;
+      const isCurrent = after !== undefined && table.get(id) === after;
+      if (isCurrent) checkUnique(table, after, before, false);
+      if (!this.checksForeignKeys) continue;
+      if (isCurrent) checkParents(table, after, databases, before);
+      if (before) checkChildren(table, before, databases);
+    }
   }
 
   /** A real server would have let the other client wait for this one's locks. */
@@ -82,13 +97,13 @@ export class Transaction {
     const databases = this.#store.read();
     const earlier = this.#changes;
     this.#store.hold((this.#changes = []));
-    const writer = this.#writer(databases);
     try {
       for (const change of earlier) {
         if (!databases.canApply(change)) break;
-        writer.apply(change);
+        databases.apply(change);
+        this.#changes.push(change);
       }
-      writer.checkKeys(this.#changes);
+      this.#checkKeys(databases);
       if (this.#changes.length === earlier.length) return databases;
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
