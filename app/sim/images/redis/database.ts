@@ -1,3 +1,6 @@
+import type { Random } from '../../../base/clock/index.ts';
+import { RedisError } from './errors.ts';
+
 /** Members with their scores. */
 export class SortedSet extends Map<string, number> {
   /** By score, then by name. */
@@ -13,11 +16,18 @@ interface Entry {
   value: Value;
   readonly bytes: number;
   /** Milliseconds since 1970. */
-  expiresAt?: number;
+  expiresAt: number | undefined;
 }
 
-/** An error that a command answers. */
-export class RedisError extends Error {}
+/** What a database needs of its server. */
+export interface DatabaseHost {
+  readonly random: Random;
+  now(): number;
+  /** While writes are replayed nothing expires, since a later one may have renewed it. */
+  isReplaying(): boolean;
+  /** A key has expired or was evicted. */
+  onDrop(key: string): void;
+}
 
 export function kindOf(value: Value): Kind {
   if (typeof value === 'string') return 'string';
@@ -41,15 +51,24 @@ function bytesOf(value: Value): number {
 export class Database {
   /** What `maxmemory` is compared with. An expired key counts until somebody looks. */
   bytes = 0;
+  /** How many items commands have changed, which the save points count. */
+  changes = 0;
   readonly #entries = new Map<string, Entry>();
-  readonly #now: () => number;
+  /** The keys, the least recently used first. */
+  readonly #byUse = new Set<string>();
+  readonly #host: DatabaseHost;
 
-  constructor(now: () => number) {
-    this.#now = now;
+  constructor(host: DatabaseHost) {
+    this.#host = host;
   }
 
   get now(): number {
-    return this.#now();
+    return this.#host.now();
+  }
+
+  /** Also those that have expired unseen. */
+  get entries(): ReadonlyMap<string, Readonly<Entry>> {
+    return this.#entries;
   }
 
   keys(): string[] {
@@ -61,7 +80,9 @@ export class Database {
   }
 
   value(key: string): Value | undefined {
-    return this.#live(key)?.value;
+    const entry = this.#live(key);
+    if (entry) this.#use(key);
+    return entry?.value;
   }
 
   text(key: string): string | undefined {
@@ -84,36 +105,42 @@ export class Database {
     return this.#as<SortedSet>(key, 'zset');
   }
 
-  /** An empty collection is no key at all. */
-  put(key: string, value: Value, expiresAt = this.#live(key)?.expiresAt): void {
-    if (lengthOf(value) === 0) return this.#delete(key);
-    const bytes = 64 + key.length + bytesOf(value);
-    this.bytes += bytes - (this.#entries.get(key)?.bytes ?? 0);
-    this.#entries.set(key, { value, bytes, ...(expiresAt === undefined ? {} : { expiresAt }) });
+  /** Keeps the time to live. An empty collection is no key at all. */
+  put(key: string, value: Value, changes = 1): void {
+    this.#store(key, value, this.#live(key)?.expiresAt);
+    this.changes += changes;
   }
 
-  /** A new value without a time to live. */
-  replace(key: string, value: Value): void {
-    this.#delete(key);
-    this.put(key, value);
+  replace(key: string, value: Value, expiresAt?: number): void {
+    this.#store(key, value, expiresAt);
+    this.changes++;
+  }
+
+  rename(from: string, to: string): void {
+    const { value, expiresAt } = this.#live(from)!;
+    this.#delete(from);
+    this.replace(to, value, expiresAt);
   }
 
   remove(key: string): boolean {
-    const isThere = this.has(key);
+    if (!this.has(key)) return false;
     this.#delete(key);
-    return isThere;
+    this.changes++;
+    return true;
   }
 
   clear(): void {
+    this.changes += this.#entries.size;
     this.#entries.clear();
+    this.#byUse.clear();
     this.bytes = 0;
   }
 
-  /** Removes the oldest key, or the oldest that expires. @returns whether there was one */
+  /** Removes the least recently used key, or such a key that expires. @returns whether there was one */
   evict(isAnyKey: boolean): boolean {
-    for (const [key, { expiresAt }] of this.#entries) {
-      if (!isAnyKey && expiresAt === undefined) continue;
-      this.#delete(key);
+    for (const key of this.#byUse) {
+      if (!isAnyKey && this.#entries.get(key)!.expiresAt === undefined) continue;
+      this.#drop(key);
       return true;
     }
     return false;
@@ -126,25 +153,57 @@ export class Database {
   expire(key: string, at: number | undefined): boolean {
     const entry = this.#live(key);
     if (!entry) return false;
-    if (at === undefined) delete entry.expiresAt;
-    else entry.expiresAt = at;
+    if (at !== undefined && at <= this.now && !this.#host.isReplaying()) return this.remove(key);
+    entry.expiresAt = at;
+    this.changes++;
     return true;
+  }
+
+  /** Takes them out of `items`. */
+  takeAtRandom(items: string[], most: number): string[] {
+    const taken: string[] = [];
+    while (items.length > 0 && taken.length < most) {
+      const at = this.#host.random.int(items.length);
+      taken.push(items[at]!);
+      items[at] = items.at(-1)!;
+      items.pop();
+    }
+    return taken;
+  }
+
+  #store(key: string, value: Value, expiresAt: number | undefined): void {
+    if (lengthOf(value) === 0) return this.#delete(key);
+    const bytes = 64 + key.length + bytesOf(value);
+    this.bytes += bytes - (this.#entries.get(key)?.bytes ?? 0);
+    this.#entries.set(key, { value, bytes, expiresAt });
+    this.#use(key);
+  }
+
+  #use(key: string): void {
+    this.#byUse.delete(key);
+    this.#byUse.add(key);
   }
 
   #live(key: string): Entry | undefined {
     const entry = this.#entries.get(key);
-    if (entry?.expiresAt === undefined || entry.expiresAt > this.#now()) return entry;
-    this.#delete(key);
+    if (entry?.expiresAt === undefined || entry.expiresAt >= this.now || this.#host.isReplaying()) return entry;
+    this.#drop(key);
     return undefined;
+  }
+
+  #drop(key: string): void {
+    this.#delete(key);
+    this.#host.onDrop(key);
   }
 
   #delete(key: string): void {
     this.bytes -= this.#entries.get(key)?.bytes ?? 0;
     this.#entries.delete(key);
+    this.#byUse.delete(key);
   }
 
   #as<T extends Value>(key: string, kind: Kind): T | undefined {
-    const value = this.#live(key)?.value;
+    const value = this.value(key);
     if (value !== undefined && kindOf(value) !== kind)
       throw new RedisError('WRONGTYPE Operation against a key holding the wrong kind of value');
     return value as T | undefined;

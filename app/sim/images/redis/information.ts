@@ -1,4 +1,5 @@
 import { KERNEL } from '../../machinery/nodes/kernel.ts';
+import { notSimulated } from './errors.ts';
 import type { RedisServer } from './server.ts';
 
 /** models src/util.c: bytesToHuman */
@@ -11,10 +12,10 @@ type Facts = Readonly<Record<string, string | number>>;
 
 /** `INFO [section …]`. models src/server.c: genRedisInfoString */
 export function information(server: RedisServer, sections: readonly string[]): string {
-  const { process, configuration, databases } = server;
+  const { process, configuration, keyspace, snapshotFile, statistics } = server;
   const now = process.world.clock.now();
   const seconds = Math.floor((now - server.startedAt) / 1000);
-  const used = server.usedBytes();
+  const used = keyspace.usedBytes;
   const most = Number(configuration.get('maxmemory'));
   const all: Readonly<Record<string, () => Facts>> = {
     Server: () => ({
@@ -28,12 +29,12 @@ export function information(server: RedisServer, sections: readonly string[]): s
       tcp_port: configuration.get('port'),
       uptime_in_seconds: seconds,
       uptime_in_days: Math.floor(seconds / 86_400),
-      config_file: '',
+      config_file: configuration.file,
     }),
     Clients: () => ({
       connected_clients: server.sessions.size,
       maxclients: configuration.get('maxclients'),
-      blocked_clients: 0,
+      blocked_clients: server.blocked.size,
     }),
     Memory: () => ({
       used_memory: used,
@@ -44,17 +45,21 @@ export function information(server: RedisServer, sections: readonly string[]): s
     }),
     Persistence: () => ({
       loading: 0,
+      rdb_changes_since_last_save: snapshotFile.unsavedChanges,
       rdb_bgsave_in_progress: 0,
-      rdb_last_save_time: Math.floor(server.savedAt / 1000),
-      rdb_last_bgsave_status: 'ok',
-      aof_enabled: Number(server.persistence.isAppending),
+      rdb_last_save_time: Math.floor(snapshotFile.last.at / 1000),
+      rdb_last_bgsave_status: snapshotFile.last.failedAt === undefined ? 'ok' : 'err',
+      aof_enabled: Number(server.appendOnlyFile.isOn),
     }),
-    Stats: () => ({ total_connections_received: server.sessions.size, total_commands_processed: server.served }),
+    Stats: () => ({
+      total_connections_received: statistics.connections,
+      total_commands_processed: statistics.commands,
+    }),
     Replication: () => server.replication.facts(),
     Cluster: () => ({ cluster_enabled: 0 }),
     Keyspace: () =>
       Object.fromEntries(
-        databases.flatMap((database, index) => {
+        keyspace.databases.flatMap((database, index) => {
           const keys = database.keys();
           return keys.length === 0
             ? []
@@ -67,11 +72,12 @@ export function information(server: RedisServer, sections: readonly string[]): s
         }),
       ),
   };
-  const wanted = sections
-    .map((section) => section.toLowerCase())
-    .filter((section) => !['all', 'default', 'everything'].includes(section));
+  const wanted = sections.map((section) => section.toLowerCase());
+  const isAll = wanted.length === 0 || wanted.some((section) => ['all', 'default', 'everything'].includes(section));
+  const missing = wanted.find((section) => !Object.keys(all).some((title) => title.toLowerCase() === section));
+  if (!isAll && missing !== undefined) throw notSimulated(`the section ${missing} of Redis's INFO`);
   return Object.entries(all)
-    .filter(([title]) => wanted.length === 0 || wanted.includes(title.toLowerCase()))
+    .filter(([title]) => isAll || wanted.includes(title.toLowerCase()))
     .map(
       ([title, facts]) =>
         `# ${title}\r\n${Object.entries(facts())

@@ -10,7 +10,17 @@ const MAX_INLINE_BYTES = 64 * 1024;
  * content survives.
  */
 export type Reply =
-  { readonly status: string } | { readonly error: string } | number | string | null | readonly Reply[];
+  | { readonly status: string }
+  | { readonly error: string }
+  | number
+  | bigint
+  | string
+  | null
+  | typeof NO_LIST
+  | readonly Reply[];
+
+/** Nil where a list was expected. It has an encoding of its own, and is read as null. */
+export const NO_LIST = Symbol('no list');
 
 export const OK: Reply = { status: 'OK' };
 
@@ -23,10 +33,11 @@ export function isError(reply: Reply): reply is { readonly error: string } {
 
 export function encode(reply: Reply): string {
   if (reply === null) return '$-1\r\n';
-  if (typeof reply === 'number') return `:${reply}\r\n`;
+  if (reply === NO_LIST) return '*-1\r\n';
+  if (typeof reply === 'number' || typeof reply === 'bigint') return `:${reply}\r\n`;
   if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`;
   if ('status' in reply) return `+${reply.status}\r\n`;
-  if ('error' in reply) return `-${reply.error}\r\n`;
+  if ('error' in reply) return `-${reply.error.replace(/[\r\n]/g, ' ')}\r\n`;
   return `*${reply.length}\r\n${reply.map(encode).join('')}`;
 }
 
@@ -52,8 +63,21 @@ export class RespReader {
       return inline;
     }
     const words: string[] = [];
-    for (let left = Number(line.slice(1)); left > 0; left--) words.push((await this.reply()) as string);
+    if (!/^\*-?\d+$/.test(line)) return this.#refuse('invalid multibulk length');
+    for (let left = Number(line.slice(1)); left > 0; left--) {
+      const head = await this.#line();
+      if (head === undefined) return undefined;
+      if (!head.startsWith('$')) return this.#refuse(`expected '$', got '${head[0] ?? ' '}'`);
+      if (!/^\$\d+$/.test(head)) return this.#refuse('invalid bulk length');
+      words.push(await this.#bytes(Number(head.slice(1))));
+      if (words.at(-1)!.length < Number(head.slice(1))) return undefined;
+    }
     return words;
+  }
+
+  #refuse(error: string): undefined {
+    this.protocolError = error;
+    return undefined;
   }
 
   /** The next reply. Rejects when the connection ends before it does. */
@@ -67,14 +91,17 @@ export class RespReader {
       case '-':
         return { error: rest };
       case ':':
-        return Number(rest);
+        return /^-?\d+$/.test(rest) ? BigInt(rest) : Number(rest);
       case '*': {
+        if (rest === '-1') return null;
         const items: Reply[] = [];
         for (let left = Number(rest); left > 0; left--) items.push(await this.reply());
         return items;
       }
-      default:
+      case '$':
         return rest === '-1' ? null : this.#bytes(Number(rest));
+      default:
+        throw new Error(`Protocol error, got ${JSON.stringify(line[0] ?? '\r')} as reply type byte`);
     }
   }
 

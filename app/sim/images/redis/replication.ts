@@ -1,8 +1,9 @@
 import type { Connection } from '../../machinery/streams.ts';
 import { DialError } from '../../network/network.ts';
-import { commands } from './commands/index.ts';
-import { encode, RespReader, toBytes } from './protocol.ts';
+import { isDataCommand, type Write } from './keyspace.ts';
+import { encode, isError, RespReader, toBytes } from './protocol.ts';
 import type { Peer, RedisServer } from './server.ts';
+import { restoreSnapshot, snapshotOf } from './snapshot.ts';
 
 /** models redis.conf: repl-timeout */
 const REPL_TIMEOUT_MS = 60_000;
@@ -37,8 +38,10 @@ export class Replication {
     this.#server = server;
   }
 
-  /** `REPLICAOF host port`, or `NO ONE`: then it goes on by itself with what it has. */
-  follow(leader: Leader | undefined): void {
+  /** Obeys the setting `replicaof`. Without a leader, the server goes on by itself with what it has. */
+  follow(): void {
+    const [host, port] = this.#server.configuration.get('replicaof').split(' ');
+    const leader = host ? { host, port: Number(port) } : undefined;
     this.leader = leader;
     this.isLinked = false;
     this.#link?.close();
@@ -49,13 +52,13 @@ export class Replication {
   admit(peer: Peer, address: string): void {
     this.#server.log(`Replica ${address}:6379 asks for synchronization`);
     this.#selected = -1;
-    peer.tell(['FULLRESYNC', this.#server.persistence.snapshot()]);
+    peer.tell(['FULLRESYNC', snapshotOf(this.#server.keyspace.databases)]);
     this.followers.set(peer, address);
     this.#server.log(`Synchronization with replica ${address}:6379 succeeded`);
   }
 
   /** Hands a write on. */
-  forward(database: number, words: readonly string[]): void {
+  forward([database, words]: Write): void {
     // Without followers there is nothing to count.
     if (this.followers.size === 0) return;
     this.offset += encode([...words]).length;
@@ -79,42 +82,52 @@ export class Replication {
           connection.output.write(toBytes(encode(['AUTH', configuration.get('masterauth')])));
         connection.output.write(toBytes(encode(['PSYNC', '?', '-1'])));
         await this.#receive(leader, new RespReader(connection.input));
+        connection.close();
         this.#server.log('Connection with master lost.', '#', 'S');
       } catch (error) {
         if (!(error instanceof DialError)) throw error;
         this.#server.log(
           error.code === 'ENOTFOUND'
             ? 'Unable to connect to MASTER: Success'
-            : 'Error condition on socket for SYNC: Connection refused',
+            : `Error condition on socket for SYNC: ${error.message}`,
           '#',
           'S',
         );
       }
-      this.isLinked = false;
+      if (this.leader === leader) this.isLinked = false;
       await process.sleep(RETRY_MS);
     }
   }
 
   async #receive(leader: Leader, reader: RespReader): Promise<void> {
-    const { databases, persistence } = this.#server;
+    const server = this.#server;
     let selected = 0;
-    for (let words = await reader.command(); words && this.leader === leader; words = await reader.command()) {
-      const [name = '', ...args] = words;
-      if (name === 'FULLRESYNC') {
-        for (const database of databases) for (const key of database.keys()) database.remove(key);
-        persistence.restore(args[0]!);
-        this.isLinked = true;
-        this.#server.log('MASTER <-> REPLICA sync: Finished with success', '*', 'S');
-      } else if (name === 'SELECT') selected = Number(args[0]);
-      else if (name.startsWith('-')) {
-        this.#server.log(`MASTER aborted replication with an error: ${words.join(' ').slice(1)}`, '#', 'S');
-        return;
-      } else if (commands[name.toLowerCase()]) {
-        commands[name.toLowerCase()]!.run(databases[selected]!, args);
-        persistence.append(selected, words);
-        this.forward(selected, words);
+    for (;;) {
+      const reply = await reader.reply().catch(() => undefined);
+      if (reply === undefined || this.leader !== leader || server.process.ended) return;
+      if (isError(reply)) return server.log(`MASTER aborted replication with an error: ${reply.error}`, '#', 'S');
+      if (!Array.isArray(reply)) continue;
+      const words = reply as string[];
+      const [name = '', argument = ''] = words;
+      if (name === 'FULLRESYNC') this.#replaceData(argument);
+      else if (name === 'SELECT') selected = Number(argument);
+      else if (isDataCommand(name.toLowerCase()) && server.keyspace.databases[selected]) {
+        server.keyspace.replay([selected, words]);
+        server.record([[selected, words]]);
       }
     }
+  }
+
+  #replaceData(snapshot: string): void {
+    const server = this.#server;
+    this.isLinked = restoreSnapshot(server.keyspace.databases, snapshot);
+    if (!this.isLinked) return server.log('Failed trying to load the MASTER synchronization DB from socket', '#', 'S');
+    server.rewriteLog();
+    server.remember();
+    server.snapshotFile.plan();
+    // Its own replicas come again, for the new data.
+    for (const peer of this.followers.keys()) peer.close();
+    server.log('MASTER <-> REPLICA sync: Finished with success', '*', 'S');
   }
 
   /** `INFO replication` */
@@ -143,7 +156,7 @@ export class Replication {
       slave_read_repl_offset: this.offset,
       slave_repl_offset: this.offset,
       slave_priority: 100,
-      slave_read_only: 1,
+      slave_read_only: Number(this.#server.configuration.get('replica-read-only') === 'yes'),
       replica_announced: 1,
       connected_slaves: this.followers.size,
       ...followers,

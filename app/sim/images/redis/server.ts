@@ -1,25 +1,44 @@
 import { FileError } from '../../linux/filesystem/filesystem.ts';
+import type { KeptMemory } from '../../linux/processes/kept-memory.ts';
 import type { Process } from '../../linux/processes/process.ts';
 import { dateParts } from '../../userland/dates.ts';
-import { commands } from './commands/index.ts';
+import { AppendOnlyFile } from './append-only-file.ts';
 import type { Configuration } from './configuration.ts';
-import { Database, RedisError } from './database.ts';
-import { Persistence } from './persistence.ts';
+import { RedisError } from './errors.ts';
+import { Keyspace, type Write } from './keyspace.ts';
 import type { Reply } from './protocol.ts';
+import type { RealCommand } from './real-redis.ts';
 import { Replication } from './replication.ts';
-import { isRealCommand } from './unmodelled.ts';
-import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
-import { billSteps } from '../../linux/processes/step-budget.ts';
+import { SnapshotFile, type LastSave } from './snapshot-file.ts';
+import { restoreSnapshot, snapshotOf } from './snapshot.ts';
 
-/** What a server without any data holds. */
-const OWN_BYTES = 950_000;
-/** Allowed when memory is full: they make none. */
-const FREEING = /^(del|unlink|flush|[lr]pop|ltrim|[lshz]rem|hdel|spop|p?expire|persist)/;
+const CANNOT_SAVE =
+  "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk. Commands that may modify the data set are disabled, because this instance is configured to report errors during writes if RDB snapshotting fails (stop-writes-on-bgsave-error option). Please check the Redis logs for details about the RDB error.";
 
 /** One connection, as the others see it. */
 export interface Peer {
   tell(reply: Reply): void;
   close(): void;
+  /** Its line in CLIENT LIST. */
+  describe(): string;
+}
+
+/** What a running server holds, as the timeline stores it. */
+export interface ServerState {
+  readonly snapshot: string;
+  readonly configuration: Pick<Configuration, 'values' | 'ignored' | 'file'>;
+  readonly startedAt: number;
+  readonly lastSave: LastSave;
+  readonly unsavedChanges: number;
+}
+
+export type ServerMemory = KeptMemory<ServerState, readonly Write[]>;
+
+export function log(process: Process, text: string, mark = '*', role = 'M'): void {
+  const now = process.world.clock.now();
+  const { day, monthName, year, time } = dateParts(now);
+  const stamp = `${day} ${monthName} ${year} ${time}.${String(now % 1000).padStart(3, '0')}`;
+  process.log(`${process.pid}:${role} ${stamp} ${mark} ${text}`);
 }
 
 /** All of one redis-server that its connections share. */
@@ -27,147 +46,122 @@ export class RedisServer {
   readonly process: Process;
   readonly version: string;
   readonly configuration: Configuration;
-  readonly databases: readonly Database[];
-  readonly persistence: Persistence;
+  readonly appendOnlyFile = new AppendOnlyFile(this);
+  readonly snapshotFile: SnapshotFile;
   readonly replication = new Replication(this);
   /** Who listens to what. */
   readonly channels = new Map<string, Set<Peer>>();
   readonly sessions = new Set<Peer>();
+  /** Clients that wait for an item of a list, the first to come first. Each takes one if it can. */
+  readonly blocked = new Set<() => void>();
+  readonly keyspace: Keyspace;
   readonly startedAt: number;
-  served = 0;
-  #retained = 0;
-  #writtenSinceCount = 0;
-  savedAt: number;
-  #waiting: (() => void)[] = [];
+  lastClient = 2;
+  statistics = { connections: 0, commands: 0 };
+  readonly #memory: ServerMemory;
+  /** Why the append-only file lacks writes. */
+  #appendError: string | undefined;
 
-  constructor(process: Process, version: string, configuration: Configuration) {
-    const { clock } = process.world;
+  constructor(process: Process, version: string, configuration: Configuration, memory: ServerMemory) {
+    this.#memory = memory;
     this.process = process;
     this.version = version;
     this.configuration = configuration;
-    process.reserve(Number(configuration.get('databases')) * 256);
-    this.databases = Array.from(
-      { length: Number(configuration.get('databases')) },
-      () => new Database(() => clock.now()),
-    );
-    this.persistence = new Persistence(process, configuration, this.databases);
-    this.startedAt = this.savedAt = clock.now();
+    this.startedAt = memory.earlier?.state.startedAt ?? process.world.clock.now();
+    this.keyspace = new Keyspace(process, Number(configuration.get('databases')), (writes) => this.record(writes));
+    this.snapshotFile = new SnapshotFile(this);
   }
 
-  /** One command that works on data. Throws {@link RedisError}. */
-  execute(index: number, words: readonly string[]): Reply {
-    const [name = '', ...args] = words;
-    const command = commands[name.toLowerCase()];
-    if (!command && isRealCommand(name)) {
-      const what = `the Redis command ${name.toUpperCase()}`;
-      throw new RedisError(`ERR ${reportNotSimulated(this.process, { kind: 'tool', what })}`);
-    }
-    if (!command)
-      throw new RedisError(
-        `ERR unknown command '${name.slice(0, 128)}', with args beginning with: ${args.map((item) => `'${item.slice(0, 128)}' `).join('')}`,
-      );
-    if (command.arity > 0 ? words.length !== command.arity : words.length < -command.arity) throw wrongNumber(name);
-    const database = this.databases[index]!;
-    if (!command.writes) return command.run(database, args);
-    if (this.replication.leader) throw new RedisError("READONLY You can't write against a read only replica.");
-    if (!FREEING.test(name.toLowerCase())) this.#makeRoom(database);
-    const reply = command.run(database, args);
-    this.#countMemory(sizeOf(words));
-    const expiresAt = args[0] === undefined ? undefined : database.expiryOf(args[0]);
-    try {
-      for (const written of [words, ...(expiresAt === undefined ? [] : [['PEXPIREAT', args[0]!, String(expiresAt)]])]) {
-        this.persistence.append(index, written);
-        this.replication.forward(index, written);
-      }
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      throw new RedisError(`MISCONF Errors writing to the AOF file: ${error.message}`);
-    }
-    for (const wake of this.#waiting.splice(0)) wake();
-    return reply;
+  /** What the timeline stores. */
+  get state(): ServerState {
+    const { values, ignored, file } = this.configuration;
+    return {
+      snapshot: snapshotOf(this.keyspace.databases),
+      configuration: { values, ignored, file },
+      startedAt: this.startedAt,
+      lastSave: this.snapshotFile.last,
+      unsavedChanges: this.snapshotFile.unsavedChanges,
+    };
   }
 
-  /** Counting all data is slow, so it is done only after another mebibyte was written. */
-  #countMemory(written: number): void {
-    this.#writtenSinceCount += written;
-    if (this.#writtenSinceCount < 1 << 20) return;
-    this.#writtenSinceCount = 0;
-    let bytes = 0;
-    for (const database of this.databases)
-      for (const key of database.keys()) bytes += sizeOf(key) + sizeOf(database.value(key) ?? '');
-    this.process.retain(bytes - this.#retained);
-    this.#retained = bytes;
+  /** Takes back the data that the server held when the simulator stopped. @returns false after a real start */
+  recall(): boolean {
+    if (!this.#memory.earlier) return false;
+    const { state, changes } = this.#memory.earlier;
+    restoreSnapshot(this.keyspace.databases, state.snapshot);
+    this.snapshotFile.last = state.lastSave;
+    this.snapshotFile.unsavedChanges = state.unsavedChanges;
+    for (const write of changes.flat()) this.keyspace.replay(write);
+    return true;
   }
 
-  /** Settles at the next write. */
-  nextWrite(): Promise<void> {
-    return new Promise((resolve) => this.#waiting.push(resolve));
+  /** Call after a change that is no write to a key. */
+  remember(): void {
+    this.keyspace.report();
+    this.#memory.saveState();
   }
 
-  usedBytes(): number {
-    return this.databases.reduce((sum, { bytes }) => sum + bytes, OWN_BYTES);
+  /** Stores writes that have happened, and sends them to the replicas. */
+  record(writes: readonly Write[]): void {
+    this.#memory.saveChange(writes);
+    for (const write of writes) this.replication.forward(write);
+    this.snapshotFile.plan();
+    if (this.#appendError === undefined) this.#writeLog(() => this.appendOnlyFile.append(writes));
   }
 
-  #makeRoom(database: Database): void {
-    const most = Number(this.configuration.get('maxmemory'));
-    if (most === 0) return;
-    const policy = this.configuration.get('maxmemory-policy');
-    while (this.usedBytes() > most) {
-      if (policy !== 'noeviction' && database.evict(policy.startsWith('allkeys'))) continue;
-      // Listing the keys drops those that have expired.
-      for (const each of this.databases) billSteps(each.keys().length * 50);
-      if (this.usedBytes() > most) throw new RedisError("OOM command not allowed when used memory > 'maxmemory'.");
-    }
+  /** For data that has changed as a whole. */
+  rewriteLog(): void {
+    this.keyspace.report();
+    this.#writeLog(() => this.appendOnlyFile.rewrite());
   }
 
-  log(text: string, mark = '*', role = 'M'): void {
-    const now = this.process.world.clock.now();
-    const { day, monthName, year, time } = dateParts(now);
-    this.process.print(
-      `${this.process.pid}:${role} ${day} ${monthName} ${year} ${time}.${String(now % 1000).padStart(3, '0')} ${mark} ${text}\n`,
-    );
+  /** Throws {@link RedisError} if the server's state forbids a command. models processCommand */
+  admit({ flags }: RealCommand): void {
+    if (!flags.includes('write')) return;
+    const { configuration, snapshotFile } = this;
+    const fits = this.keyspace.makeRoom(Number(configuration.get('maxmemory')), configuration.get('maxmemory-policy'));
+    if (!fits && flags.includes('denyoom'))
+      throw new RedisError("OOM command not allowed when used memory > 'maxmemory'.");
+    const stopsWrites = snapshotFile.hasSavePoints && configuration.get('stop-writes-on-bgsave-error') === 'yes';
+    if (stopsWrites && snapshotFile.last.failedAt !== undefined) throw new RedisError(CANNOT_SAVE);
+    if (this.#appendError !== undefined) this.rewriteLog();
+    if (this.#appendError !== undefined)
+      throw new RedisError(`MISCONF Errors writing to the AOF file: ${this.#appendError}`);
+    if (this.replication.leader && configuration.get('replica-read-only') === 'yes')
+      throw new RedisError("READONLY You can't write against a read only replica.");
   }
 
-  /** @throws {@link RedisError} when the file cannot be written */
-  save(): void {
-    try {
-      this.persistence.save();
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      this.log(
-        `Failed opening the temp RDB file temp-1.rdb (in server root dir ${this.configuration.get('dir')}) for saving: ${error.message}`,
-        '#',
-      );
-      throw new RedisError('ERR');
-    }
-    this.savedAt = this.process.world.clock.now();
-    this.log('DB saved on disk');
+  /** After each command, or after a whole transaction. */
+  finishCommand(): void {
+    for (const tryToTake of this.blocked) tryToTake();
+    this.keyspace.report();
   }
 
-  shutDown(saves = this.configuration.get('save') !== ''): void {
+  log(text: string, mark?: string, role?: string): void {
+    log(this.process, text, mark, role);
+  }
+
+  /** @returns false if it goes on, because it could not save */
+  shutDown({ saves = this.snapshotFile.hasSavePoints, isForced = false } = {}): boolean {
     this.log('User requested shutdown...');
-    if (saves) {
-      this.log('Saving the final RDB snapshot before exiting.');
-      try {
-        this.save();
-      } catch (error) {
-        if (!(error instanceof RedisError)) throw error;
-        return this.log("Error trying to save the DB, can't exit.", '#');
-      }
+    if (saves) this.log('Saving the final RDB snapshot before exiting.');
+    if (saves && !this.snapshotFile.save() && !isForced) {
+      this.log("Error trying to save the DB, can't exit.", '#');
+      return false;
     }
     this.log('Redis is now ready to exit, bye bye...', '#');
     this.process.end(0);
+    return true;
   }
-}
 
-export const wrongNumber = (name: string): RedisError =>
-  new RedisError(`ERR wrong number of arguments for '${name.toLowerCase()}' command`);
-
-type Data = string | number | Iterable<Data>;
-
-function sizeOf(data: Data): number {
-  if (typeof data !== 'object') return 128 + String(data).length;
-  let size = 0;
-  for (const item of data) size += sizeOf(item);
-  return size;
+  #writeLog(write: () => void): void {
+    try {
+      if (this.appendOnlyFile.isOn) write();
+      this.#appendError = undefined;
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      if (this.#appendError === undefined) this.log(`Error writing to the AOF file: ${error.message}`, '#');
+      this.#appendError = error.message;
+    }
+  }
 }

@@ -4,7 +4,7 @@ const WORD = /([^ \t\r\n"']*)(?:"((?:[^"\\]|\\.)*)"|'((?:\\'|\\(?!')|[^'\\])*)')
 
 /** The words of a line typed by hand. Undefined: its quotes are unbalanced. models sds.c: sdssplitargs */
 export function splitWords(text: string): string[] | undefined {
-  const line = text.trimStart();
+  const line = text.replace(/^[ \t\r\n]+/, '');
   const words: string[] = [];
   for (WORD.lastIndex = 0; WORD.lastIndex < line.length;) {
     const match = WORD.exec(line);
@@ -17,4 +17,18 @@ export function splitWords(text: string): string[] | undefined {
 
 function unescaped(_: string, escape: string): string {
   return escape.length > 1 ? String.fromCharCode(Number.parseInt(escape.slice(1), 16)) : (ESCAPES[escape] ?? escape);
+}
+
+/** One word, as {@link splitWords} reads it. models sds.c: sdscatrepr */
+export function quoted(text: string): string {
+  const escapes: Readonly<Record<string, string>> = {
+    '\\': '\\\\',
+    '"': '\\"',
+    '\n': '\\n',
+    '\r': '\\r',
+    '\t': '\\t',
+    '\u0007': '\\a',
+    '\b': '\\b',
+  };
+  return `"${text.replace(/[^ !#-[\]-~]/g, (character) => escapes[character] ?? `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`)}"`;
 }

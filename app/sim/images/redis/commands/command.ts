@@ -1,44 +1,31 @@
-import { RedisError, type Database } from '../database.ts';
+import type { Database } from '../database.ts';
+import { notSimulated, RedisError } from '../errors.ts';
+import { fits, integer } from '../numbers.ts';
 import type { Reply } from '../protocol.ts';
-import { BoundedRegExp } from '../../../userland/patterns/bounded-regexp.ts';
 
-/** One command: how many words it takes, its name included (`-3`: at least three), and what it does. */
-export interface Command {
-  readonly arity: number;
-  /** Changes data: goes into the append-only file. */
-  readonly writes?: true;
-  run(database: Database, args: readonly string[]): Reply;
-}
+/** Its number of words has been checked. It answers a word that it does not obey with an error, before it changes anything. */
+export type Command = (database: Database, args: readonly string[]) => Reply;
 
 export type Commands = Readonly<Record<string, Command>>;
 
-export const reads = (arity: number, run: Command['run']): Command => ({ arity, run });
-export const writes = (arity: number, run: Command['run']): Command => ({ arity, run, writes: true });
-
-export function integer(text: string): number {
-  if (!/^-?\d{1,18}$/.test(text)) throw new RedisError('ERR value is not an integer or out of range');
-  return Number(text);
-}
-
-export function float(text: string): number {
-  const value = /^[-+]?inf$/i.test(text) ? (text.startsWith('-') ? -Infinity : Infinity) : Number(text);
-  if (text.trim() === '' || Number.isNaN(value)) throw new RedisError('ERR value is not a valid float');
-  return value;
-}
-
 /** From start to stop, both included; negative ones count from the end. */
-export function range<T>(items: readonly T[], start: string, stop: string): T[] {
-  const at = (text: string): number => (integer(text) < 0 ? items.length + integer(text) : integer(text));
+export function range<T>(items: readonly T[], start: number, stop: number): T[] {
+  const at = (index: number): number => (index < 0 ? items.length + index : index);
   return items.slice(Math.max(0, at(start)), Math.max(0, at(stop) + 1));
 }
 
-/** `h?llo*` and `[ab]` as an expression. models util.c: stringmatchlen */
-export function pattern(glob: string): RegExp {
-  return new BoundedRegExp(
-    `^${glob
-      .replace(/[.+^${}()|]/g, '\\$&')
-      .replace(/\*/g, '[\\s\\S]*')
-      .replace(/\?/g, '[\\s\\S]')
-      .replace(/\[\\\^/g, '[^')}$`,
-  );
+/** The options that give a time, as SET spells them. */
+export const TIME_UNITS = { ex: 1000n, px: 1n, exat: 1000n, pxat: 1n } as const;
+export type TimeOption = keyof typeof TIME_UNITS;
+
+export const invalidTime = (command: string): RedisError =>
+  new RedisError(`ERR invalid expire time in '${command}' command`);
+
+/** @returns milliseconds since 1970 */
+export function expiryTime(database: Database, option: TimeOption, text: string, command: string): number {
+  const milliseconds = integer(text) * TIME_UNITS[option];
+  const at = milliseconds + BigInt(option.endsWith('at') ? 0 : database.now);
+  if (!fits(milliseconds) || !fits(at)) throw invalidTime(command);
+  if (at > Number.MAX_SAFE_INTEGER) throw notSimulated('a Redis key that expires in over 280,000 years');
+  return Number(at);
 }

@@ -1,82 +1,95 @@
-import { RedisError, type Database } from '../database.ts';
-import { OK, type Reply } from '../protocol.ts';
-import { integer, range, reads, writes, type Commands } from './command.ts';
+import { RedisError, syntaxError, wrongNumber } from '../errors.ts';
+import { count, integer, MAX_INTEGER, position } from '../numbers.ts';
+import { NO_LIST, OK } from '../protocol.ts';
+import { range, type Command, type Commands } from './command.ts';
 
 type End = 'left' | 'right';
 
 const push =
-  (end: End, onlyExisting = false) =>
-  (database: Database, [key = '', ...items]: readonly string[]): Reply => {
+  (end: End, onlyExisting = false): Command =>
+  (database, [key = '', ...items]) => {
     const list = database.list(key);
     if (onlyExisting && !list) return 0;
     const next = list ?? [];
     for (const item of items) next[end === 'left' ? 'unshift' : 'push'](item);
-    database.put(key, next);
+    database.put(key, next, items.length);
     return next.length;
   };
 
 /** Takes one, or as many as asked for. */
-export const pop =
-  (end: End) =>
-  (database: Database, [key = '', count]: readonly string[]): Reply => {
+const pop =
+  (end: End): Command =>
+  (database, [key = '', wanted, ...rest]) => {
+    if (rest.length > 0) throw wrongNumber(end === 'left' ? 'lpop' : 'rpop');
+    const number = wanted === undefined ? 1 : count(wanted);
     const list = database.list(key);
-    if (!list) return null;
-    const number = count === undefined ? 1 : integer(count);
+    if (!list) return wanted === undefined ? null : NO_LIST;
     const taken = end === 'left' ? list.splice(0, number) : list.splice(Math.max(0, list.length - number)).reverse();
-    database.put(key, list);
-    return count === undefined ? taken[0]! : taken;
+    database.put(key, list, taken.length);
+    return wanted === undefined ? taken[0]! : taken;
   };
 
-const position = (list: readonly string[], index: string): number =>
-  integer(index) < 0 ? list.length + integer(index) : integer(index);
+const placeIn = (list: readonly string[], index: string): number =>
+  position(index) < 0 ? list.length + position(index) : position(index);
 
 export const lists: Commands = {
-  lpush: writes(-3, push('left')),
-  rpush: writes(-3, push('right')),
-  lpushx: writes(-3, push('left', true)),
-  rpushx: writes(-3, push('right', true)),
-  lpop: writes(-2, pop('left')),
-  rpop: writes(-2, pop('right')),
-  llen: reads(2, (database, [key]) => database.list(key!)?.length ?? 0),
-  lrange: reads(4, (database, [key, start, stop]) => range(database.list(key!) ?? [], start!, stop!)),
-  lindex: reads(3, (database, [key, index]) => {
-    const list = database.list(key!) ?? [];
-    return list[position(list, index!)] ?? null;
-  }),
-  lset: writes(4, (database, [key, index, value]) => {
+  lpush: push('left'),
+  rpush: push('right'),
+  lpushx: push('left', true),
+  rpushx: push('right', true),
+  lpop: pop('left'),
+  rpop: pop('right'),
+  llen: (database, [key]) => database.list(key!)?.length ?? 0,
+  lrange: (database, [key, from, to]) => {
+    const [start, stop] = [position(from!), position(to!)];
+    return range(database.list(key!) ?? [], start, stop);
+  },
+  lindex: (database, [key, index]) => {
+    const list = database.list(key!);
+    return list?.[placeIn(list, index!)] ?? null;
+  },
+  lset: (database, [key, index, value]) => {
     const list = database.list(key!);
     if (!list) throw new RedisError('ERR no such key');
-    const at = position(list, index!);
+    const at = placeIn(list, index!);
     if (at < 0 || at >= list.length) throw new RedisError('ERR index out of range');
-    database.put(
-      key!,
-      list.map((item, place) => (place === at ? value! : item)),
-    );
+    list[at] = value!;
+    database.put(key!, list);
     return OK;
-  }),
-  lrem: writes(4, (database, [key, count, value]) => {
+  },
+  lrem: (database, [key, most, value]) => {
+    if (integer(most!) < -MAX_INTEGER)
+      throw new RedisError(`ERR value is out of range, value must between ${-MAX_INTEGER} and ${MAX_INTEGER}`);
+    const fromEnd = position(most!) < 0;
     const list = database.list(key!) ?? [];
-    const fromEnd = integer(count!) < 0;
-    let left = Math.abs(integer(count!)) || Infinity;
-    const order = fromEnd ? [...list].reverse() : list;
-    const kept = order.filter((item) => item !== value || left-- <= 0);
-    database.put(key!, fromEnd ? kept.reverse() : kept);
+    let left = Math.abs(position(most!)) || Infinity;
+    const kept = (fromEnd ? list.toReversed() : list).filter((item) => item !== value || left-- <= 0);
+    database.put(key!, fromEnd ? kept.reverse() : kept, list.length - kept.length);
     return list.length - kept.length;
-  }),
-  linsert: writes(5, (database, [key, where, pivot, value]) => {
+  },
+  linsert: (database, [key, where, pivot, value]) => {
+    if (!/^(before|after)$/i.test(where!)) throw syntaxError();
     const list = database.list(key!);
     const at = list?.indexOf(pivot!) ?? -1;
     if (!list || at < 0) return list ? -1 : 0;
     database.put(key!, list.toSpliced(at + (where!.toLowerCase() === 'after' ? 1 : 0), 0, value!));
     return list.length + 1;
-  }),
-  ltrim: writes(4, (database, [key, start, stop]) => {
-    database.put(key!, range(database.list(key!) ?? [], start!, stop!));
+  },
+  ltrim: (database, [key, from, to]) => {
+    const [start, stop] = [position(from!), position(to!)];
+    const list = database.list(key!) ?? [];
+    const kept = range(list, start, stop);
+    database.put(key!, kept, list.length - kept.length);
     return OK;
-  }),
-  rpoplpush: writes(3, (database, [from, to]) => {
-    const item = pop('right')(database, [from!]);
-    if (typeof item === 'string') push('left')(database, [to!, item]);
+  },
+  rpoplpush: (database, [from, to]) => {
+    const source = database.list(from!);
+    if (!source) return null;
+    const target = database.list(to!) ?? [];
+    const item = source.pop()!;
+    target.unshift(item);
+    database.put(from!, source, 0);
+    database.put(to!, target);
     return item;
-  }),
+  },
 };
