@@ -42,7 +42,8 @@ export function differenceInWords({ file, object }: Definition, difference: Diff
   // A Secret's values stay off the screen.
   const isSecret = object.kind === 'Secret' && path[0] === 'data';
   const setting = (value: unknown): string => code(isSecret ? field : `${field}: ${shown(value)}`);
-  if (inFile === undefined) return `In the cluster, ${subject} has ${setting(inCluster)}, but ${source} does not.`;
+  if (inFile === undefined || inFile === null)
+    return `In the cluster, ${subject} has ${setting(inCluster)}, but ${source} does not.`;
   if (isLeftOut(object, difference)) {
     const actual =
       inCluster === undefined
