@@ -66,7 +66,9 @@ test('an object with a warning is amber in the inspector, on the map and in Obje
   const why = page.getByRole('region', { name: 'Why' });
   await terminal.type('k create deploy web --image=nginx:1.27; k expose deploy web --port=80');
   await terminal.type('k create ingress web --class=nginx --rule="a.test/*=web:80,tls=nope"');
-  await window.settle(expect(window.part('Ingress web')).toHaveAccessibleName(/1 warning.*Secret nope does not exist/));
+  await window.settle(
+    expect(window.part('Ingress web')).toHaveAccessibleName(/certificate problem.*Secret nope does not exist/),
+  );
   await window.part('Ingress web').click();
   await expect(why.getByRole('img', { name: 'Warning' })).toBeVisible();
   await expect(why.getByRole('list', { name: 'Warnings' })).toContainText('has no TLS certificate');
@@ -75,7 +77,7 @@ test('an object with a warning is amber in the inspector, on the map and in Obje
   expect.soft(await accessibilityProblems(page, 'aside[aria-label^=Inspector]')).toEqual([]);
   await page.screenshot({ path: info.outputPath('warning.png') });
   await page.getByRole('tab', { name: 'Objects' }).click();
-  await expect(page.getByRole('button', { name: /^Ingress web.*1 warning/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Ingress web.*certificate problem/ })).toBeVisible();
 });
 
 test('a failed check offers Why on the object of its finding, once that is unhealthy', async ({ orrery }) => {

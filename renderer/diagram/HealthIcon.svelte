@@ -41,13 +41,18 @@
     color: var(--bad);
   }
   .ready circle,
-  .warning circle,
   .failed circle {
     fill: currentColor;
   }
   .ready path,
-  .warning path,
   .failed path {
     stroke: var(--paper);
+  }
+  .warning circle {
+    fill: var(--warn-sign);
+    stroke-width: 1;
+  }
+  .warning path {
+    stroke: var(--on-warn-sign);
   }
 </style>

@@ -11,10 +11,10 @@ export const codeTheme = [
     HighlightStyle.define([
       { tag: tags.propertyName, color: 'var(--accent)' },
       { tag: tags.keyword, color: 'var(--part-scheduler)' },
-      { tag: [tags.number, tags.bool], color: 'var(--warn)' },
+      { tag: [tags.number, tags.bool], color: 'var(--part-program)' },
       { tag: tags.string, color: 'var(--good)' },
       { tag: [tags.comment, tags.punctuation, tags.meta], color: 'var(--muted)' },
-      { tag: [tags.labelName, tags.typeName], color: 'var(--warn)' },
+      { tag: [tags.labelName, tags.typeName], color: 'var(--part-program)' },
     ]),
   ),
   EditorView.theme({

@@ -39,9 +39,12 @@ export function healthOfApp(app: App): Health {
 }
 
 /** Its Services, and what it uses. */
-export function appText({ members, needs }: App): Words[] {
+export function appText({ workload, members, needs }: App): Words[] {
   const services = members.filter(({ ref }) => ref.kind === 'Service');
-  const troubled = services.find(({ health }) => health === 'waiting' || health === 'warning');
+  // A Service has the warnings of its Pods too, and the card tells those already.
+  const troubled = services.find(
+    ({ health, briefStatus }) => health === 'waiting' || (health === 'warning' && briefStatus !== workload.briefStatus),
+  );
   const used = needs.filter(({ ref }) => ref.namespace);
   const namesOf = (nodes: readonly GraphNode[]): string => [...new Set(nodes.map(({ ref }) => ref.name))].join(', ');
   const served = troubled

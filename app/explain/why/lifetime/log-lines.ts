@@ -2,6 +2,7 @@
 import type { Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { refOf } from '../../objects/object-source.ts';
 import { httpRules, plainPath } from '../../request/http-rules.ts';
+import { isError, isWarning } from '../causes/log-lines.ts';
 import type { Investigation } from '../investigation.ts';
 import type { LogTail } from '../log-tail.ts';
 import { standingOf, type FailedAnswer } from './seen-failure.ts';
@@ -19,9 +20,22 @@ const publishedPaths = ({ objects }: Investigation): Set<string> =>
 const answersAt = (at: number | undefined, answers: readonly FailedAnswer[]): FailedAnswer[] =>
   answers.filter((answer) => at !== undefined && answer.since <= at && at <= answer.at);
 
-/** A running container's log, without the lines of failures that have ended and of a client's own mistakes. */
+/** The simulator's logs stay the same objects until they grow, so each poll reads only those that have. */
+const complaints = new WeakMap<LogTail, boolean>();
+
+function complains(lines: LogTail): boolean {
+  const known = complaints.get(lines) ?? lines.some((line) => isError(line) || isWarning(line));
+  complaints.set(lines, known);
+  return known;
+}
+
+/**
+ * A running container's log, without the lines of failures that have ended and of a client's own mistakes.
+ * Empty if it has no error and no warning.
+ */
 export function standingLines(pod: Stored<Pod>, container: string, context: Investigation): LogTail {
   const lines = context.log({ pod: refOf(pod), container, previous: false });
+  if (!complains(lines)) return [];
   const answers = context.seenFailures?.answersOf(pod) ?? [];
   const stands = (line: string, index: number): boolean => {
     const folder = NO_INDEX.exec(line)?.[1];

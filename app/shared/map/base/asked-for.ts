@@ -36,14 +36,13 @@ export function askedFor(sheet: Sheet): Card[] {
 
 function withFlag(card: Card, { flags, marks }: Contents): Card {
   const flag = flags.get(card.id);
-  // A Pod's flag is on its figure.
-  if (!flag || card.ref.kind === 'Pod') return card;
+  if (!flag) return card;
   const { status, notes = [] } = card;
   const state = shownHealth(card.state, flag);
   const shown = { ...card, state, spoken: flag.summary, emphasis: undefined };
   const tone = textToneOf(state);
-  // A mark names the cause.
-  const brief = marks.has(card.id) ? undefined : briefOf(card.state, flag);
+  // A Service's mark is its status, and names the cause.
+  const brief = marks.has(card.id) && card.ref.kind === 'Service' ? undefined : briefOf(card.state, flag);
   if (!brief) return { ...shown, status: { ...status, tone } };
   return { ...shown, status: { wordings: [brief], tone }, notes: [...status.wordings.slice(0, 1), ...notes] };
 }
