@@ -1,10 +1,10 @@
 // A real cluster does not show its timers. These follow from its objects and from Kubernetes' default settings.
-import { cronTimes, CronSyntaxError, isTimeZone } from '../../base/cron/cron.ts';
 import { toleratesTaint } from '../../base/k8s/tolerations.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 import type { Countdown, Heartbeat } from '../../contracts/explain/timers.ts';
 import type { ContainerStatus, CronJob, Node, Pod, Stored } from '../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
+import { scheduleOf } from '../objects/schedule.ts';
 
 /** kube-controller-manager's --node-monitor-grace-period */
 const NODE_GRACE_MS = 50_000;
@@ -103,18 +103,9 @@ function backOffSeconds({ state, restartCount }: ContainerStatus): number {
 }
 
 function nextJob(cronJob: Stored<CronJob>, now: number): Countdown[] {
-  const { spec, status, metadata } = cronJob;
-  // This computer may lack a time zone that the cluster has.
-  if (!spec || spec.suspend || !isTimeZone(spec.timeZone ?? 'UTC')) return [];
-  const since = Date.parse(status?.lastScheduleTime ?? metadata.creationTimestamp);
-  try {
-    const times = cronTimes(spec.schedule, spec.timeZone);
-    // `@every 90s` counts from the last run, not from now.
-    const dueAt = [times.next(since), times.next(now)].find((time) => time !== undefined && time > now);
-    return dueAt ? [{ end: 'next-job', object: refTo('CronJob', cronJob), since, dueAt }] : [];
-  } catch (error) {
-    // A server of another make may have accepted what Kubernetes refuses.
-    if (error instanceof CronSyntaxError) return [];
-    throw error;
-  }
+  const times = scheduleOf(cronJob);
+  const since = Date.parse(cronJob.status?.lastScheduleTime ?? cronJob.metadata.creationTimestamp);
+  // `@every 90s` counts from the last run, not from now.
+  const dueAt = [times?.next(since), times?.next(now)].find((time) => time !== undefined && time > now);
+  return dueAt ? [{ end: 'next-job', object: refTo('CronJob', cronJob), since, dueAt }] : [];
 }

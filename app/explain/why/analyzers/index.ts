@@ -1,6 +1,7 @@
 import type { Analyzer } from '../finding.ts';
 import { apiServiceAnalyzer } from './api-service.ts';
 import { appliedReplicasAnalyzer } from './applied-replicas.ts';
+import { autoscalerMaximumAnalyzer } from './autoscaler-maximum.ts';
 import { autoscalerAnalyzer } from './autoscaler.ts';
 import { blamedAnalyzer } from './blamed.ts';
 import { claimAnalyzer } from './claim.ts';
@@ -17,6 +18,7 @@ import { gatewayAnalyzer } from './gateway.ts';
 import { ingressAnalyzer } from './ingress.ts';
 import { jobAnalyzer } from './job.ts';
 import { loadBalancerAnalyzer } from './load-balancer.ts';
+import { missedRunsAnalyzer } from './missed-runs.ts';
 import { networkPolicyAnalyzer } from './network-policy.ts';
 import { nodeAnalyzer } from './node.ts';
 import { podAnalyzer } from './pod.ts';
@@ -33,6 +35,7 @@ import { serviceAnalyzer } from './service.ts';
 import { sharedDataAnalyzer } from './shared-data.ts';
 import { statefulSetAnalyzer } from './stateful-set.ts';
 import { staticPodAnalyzer } from './static-pod.ts';
+import { unmountedClaimAnalyzer } from './unmounted-claim.ts';
 import { volumeAnalyzer } from './volume.ts';
 import { webhookAnalyzer } from './webhook.ts';
 
@@ -44,12 +47,14 @@ export const ANALYZERS: readonly Analyzer[] = [
   sharedDataAnalyzer,
   podAnalyzer,
   runningPodAnalyzer,
+  unmountedClaimAnalyzer,
   deploymentAnalyzer,
   replicaSetAnalyzer,
   statefulSetAnalyzer,
   daemonSetAnalyzer,
   jobAnalyzer,
   cronJobAnalyzer,
+  missedRunsAnalyzer,
   loadBalancerAnalyzer,
   serviceAnalyzer,
   serviceRulesAnalyzer,
@@ -66,6 +71,7 @@ export const ANALYZERS: readonly Analyzer[] = [
   nodeAnalyzer,
   disruptionBudgetAnalyzer,
   autoscalerAnalyzer,
+  autoscalerMaximumAnalyzer,
   rivalWritersAnalyzer,
   appliedReplicasAnalyzer,
   apiServiceAnalyzer,
