@@ -49,8 +49,12 @@ export interface CommandHelp {
   readonly solvesNothing?: boolean | undefined;
   /** A step may ask for this failure, to show it. */
   readonly mayBeIntended?: boolean | undefined;
+  /** Its failure can end without another command, which `help:has-ended` tells. */
+  readonly mayEnd?: boolean | undefined;
 }
 
 export interface CommandHelpRequests {
   'help:explain': [FinishedCommand, CommandHelp | undefined];
+  /** Whether the failure behind the latest advice has ended. */
+  'help:has-ended': [void, boolean];
 }

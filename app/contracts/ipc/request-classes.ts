@@ -55,6 +55,7 @@ export const REQUEST_CLASSES: { readonly [C in RequestChannel]: ClassOf<C> } = {
   'exam:task': 'tool',
   'graph:get': 'insight',
   'help:explain': 'insight',
+  'help:has-ended': 'tool',
   'hosts:restart': 'tool',
   'hosts:state': 'tool',
   'inside:control-plane': 'insight',

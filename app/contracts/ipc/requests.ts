@@ -57,6 +57,7 @@ export const validators: Readonly<Record<RequestChannel, z.ZodType>> = {
   }),
   ...workspaceValidators,
   'help:explain': finishedCommand,
+  'help:has-ended': nothing,
   'hosts:state': nothing,
   'cluster:snapshot': nothing,
   'cluster:reset': nothing,

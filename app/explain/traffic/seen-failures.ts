@@ -7,7 +7,7 @@ import { isFinished } from '../objects/pods.ts';
 import { failedCallsOf } from '../why/causes/activity-of.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { wouldSucceed } from '../why/lifetime/calls.ts';
-import type { FailedAnswer, FailedRequest, FailureRecord } from '../why/lifetime/seen-failure.ts';
+import type { FailedAnswer, FailedRequest, FailureRecord, SeenFailure } from '../why/lifetime/seen-failure.ts';
 import { LOG_LINES } from '../why/log-tail.ts';
 import { clusterTime } from '../why/why.ts';
 import { entryOfRequest } from './entry.ts';
@@ -73,6 +73,15 @@ export class SeenFailures implements FailureRecord, Disposable {
 
   answersOf({ metadata }: Stored<Pod>): readonly FailedAnswer[] {
     return this.#answers.get(metadata.uid) ?? [];
+  }
+
+  /** Reads the failure of the learner's latest request, now and later. Undefined if that left none. */
+  followLatest(): (() => SeenFailure) | undefined {
+    const [key = ''] = this.#latestKeys;
+    const failure = this.#requests.get(key);
+    const goneBack = { hasSucceededSince: false, isCauseGone: () => true };
+    // The Pod of `kubectl run --rm` is gone before anybody has read the advice.
+    return failure && (() => ({ ...(this.#requests.get(key) ?? goneBack), pod: undefined }));
   }
 
   /** The body that `lab http` has just got, which the observed packets lack. */

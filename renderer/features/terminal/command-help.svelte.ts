@@ -10,6 +10,8 @@ const HANGING_MS = 4_000;
 
 /** Output comes in bursts, and only the last line of one counts. */
 const SETTLE_MS = 100;
+/** How often to ask whether the failure behind the advice has ended. */
+const RECHECK_MS = 2_000;
 const TAIL_LENGTH = 2_000;
 /** Spares the host a request for every line of a log. */
 const MAY_BE_ERROR =
@@ -63,7 +65,7 @@ export interface HelpSources {
   unsavedFileOf(commandLine: string, cwd: string | undefined): Promise<string | undefined>;
 }
 
-/** The advice on the latest command. It goes when the next command starts, or when newer output makes it stale. */
+/** The advice on the latest command. It goes when the next command starts, when newer output makes it stale, or when its failure ends. */
 export class CommandHelpState {
   shown = $state.raw<ShownHelp>();
   readonly #sources: HelpSources;
@@ -74,6 +76,9 @@ export class CommandHelpState {
   #wasFailureExpected = false;
   #hangTimer: ReturnType<typeof setTimeout> | undefined;
   #settleTimer: ReturnType<typeof setTimeout> | undefined;
+  #recheckTimer: ReturnType<typeof setTimeout> | undefined;
+  /** By terminal: a node's shell waits for a command. */
+  readonly #isAtNodePrompt: Record<string, boolean | undefined> = {};
   #running: RunningCommand | undefined;
   /** Each terminal's latest command, whose times say which requests can be its own. */
   readonly #marks: Record<string, CommandMark> = {};
@@ -91,10 +96,7 @@ export class CommandHelpState {
         this.dismiss();
         void this.#explain(id, result);
       }),
-      // Repair in What if starts components without a command in the terminal.
-      bridge.on('command:effect', (effect) => {
-        if (effect === 'change' && this.shown?.fix?.startsWith('lab component start ')) this.dismiss();
-      }),
+      bridge.on('terminal:status', ({ id, status }) => this.#onStatus(id, status)),
       // In a container's shell, a request that hangs prints nothing.
       bridge.on('traffic:requested', () => this.#running && this.#watchForHang()),
       bridge.on('terminal:data', ({ id, data }) => this.#onData(id, data)),
@@ -105,6 +107,7 @@ export class CommandHelpState {
     this.#turn++;
     this.shown = undefined;
     clearTimeout(this.#hangTimer);
+    clearTimeout(this.#recheckTimer);
     clearTimeout(this.#settleTimer);
     this.#settleTimer = undefined;
   }
@@ -112,6 +115,25 @@ export class CommandHelpState {
   dispose(): void {
     this.dismiss();
     for (const unsubscribe of this.#unsubscribe) unsubscribe();
+  }
+
+  /** A node's shell sends no marks, and a command that clears the screen leaves no result either. */
+  #onStatus(terminal: string, { login }: ShellStatus): void {
+    if (this.#isAtNodePrompt[terminal] && login?.isAtPrompt === false) this.dismiss();
+    this.#isAtNodePrompt[terminal] = login?.isAtPrompt;
+  }
+
+  #recheckSoon(): void {
+    clearTimeout(this.#recheckTimer);
+    if (this.shown?.mayEnd) this.#recheckTimer = setTimeout(() => void this.#recheck(), RECHECK_MS);
+  }
+
+  async #recheck(): Promise<void> {
+    const { shown } = this;
+    const hasEnded = await this.#sources.bridge.request('help:has-ended').catch(logDefect);
+    if (shown !== this.shown) return;
+    if (hasEnded) this.dismiss();
+    else this.#recheckSoon();
   }
 
   #onData(terminal: string, data: string): void {
@@ -185,6 +207,7 @@ export class CommandHelpState {
         const next = { ...help, terminal, node, ...(mayBeTheTask && { mayBeTheTask }) };
         // A running command is explained again and again. New advice would hide a cause that the learner has opened.
         if (JSON.stringify(next) !== JSON.stringify(this.shown)) this.shown = next;
+        this.#recheckSoon();
       } else this.shown = undefined;
     } catch (error) {
       // An exam refuses the request, and a cluster that is starting cannot answer it. The real error is on screen.

@@ -53,13 +53,26 @@ test('ordinary output, and that of another terminal, asks the host nothing', asy
   expect(request).not.toHaveBeenCalled();
 });
 
-test('advice to start a component goes when something else has changed the cluster', () => {
-  const { help, listeners } = start();
-  const afterChange = (fix: string) => {
-    help.shown = { terminal: 'one', explanation: 'It failed.', fix };
-    listeners.get('command:effect')!('change');
-    return help.shown?.fix;
-  };
-  expect(afterChange('lab component start etcd')).toBeUndefined();
-  expect(afterChange('kubectl get pods')).toBe('kubectl get pods');
+test('advice goes once the host says that its failure has ended', async () => {
+  const { help, request, listeners } = start();
+  request.mockResolvedValueOnce({ explanation: 'It failed.', mayEnd: true } as never);
+  request.mockResolvedValueOnce(false as never).mockResolvedValueOnce(true as never);
+  listeners.get('terminal:result')!({ id: 'one', result: { commandLine: 'lab http web', output: '', exitCode: 1 } });
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect(help.shown?.explanation).toBe('It failed.');
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect(help.shown).toBeUndefined();
+  expect(request.mock.calls.map(([channel]) => channel)).toEqual(['help:explain', 'help:has-ended', 'help:has-ended']);
+});
+
+test('advice goes when the next command starts on a node', () => {
+  const { help, listeners } = start('ssh worker-1');
+  const report = (isAtPrompt: boolean) =>
+    listeners.get('terminal:status')!({ id: 'one', status: { login: { isAtPrompt } } });
+  help.shown = { terminal: 'one', explanation: 'It failed.' };
+  report(false);
+  report(true);
+  expect(help.shown).toBeDefined();
+  report(false);
+  expect(help.shown).toBeUndefined();
 });
