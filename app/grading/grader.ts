@@ -9,6 +9,7 @@ import { runCheck, type CheckContext, type CheckResult } from './checks/index.ts
 import { hurriedLister } from './checks/named-objects.ts';
 import { listObjects } from './checks/objects.ts';
 import { runOnNode } from './checks/on-node.ts';
+import { unreadManifest } from './findings/unread-manifest.ts';
 import { RoundTimes, watchForEdits } from './one-moment.ts';
 import type { Goal, Scene } from './scene.ts';
 import { withStateOfPods } from './sightings/state-of-pods.ts';
@@ -96,22 +97,19 @@ export class Grader {
       const wasEdited = watchForEdits(context);
       const times = new RoundTimes(context.cluster);
       let isReached = await this.#round(step, context, (check, judge) => times.measure(check, judge));
-      if (isReached && !wasEdited()) isReached = await this.#stillPass(times.quickChecks(), step, context);
+      if (isReached && !wasEdited()) isReached = await this.#stillPass(times.checksToRepeat(), step, context);
       const isFinal = !(isReached || isScored) || rounds === MOST_ROUNDS || context.signal.aborted;
       if (isFinal || !wasEdited()) return isReached;
       context.keptLists?.forget();
     }
   }
 
-  /**
-   * While a slow check waits, the cluster can change unseen: by a controller, or on a real node. To wait for the slow
-   * check again would delay every tick, so only the others run once more.
-   */
-  async #stillPass(quick: readonly Check[], step: Goal, context: CheckContext): Promise<boolean> {
-    if (quick.length === 0 || context.signal.aborted) return true;
+  /** While a slow check waits, the cluster can change unseen: by a controller, or on a real node. */
+  async #stillPass(repeated: readonly Check[], step: Goal, context: CheckContext): Promise<boolean> {
+    if (repeated.length === 0 || context.signal.aborted) return true;
     context.keptLists?.forget();
     return this.#round(step, context, async (check, judge) => {
-      const earlier = quick.includes(check) ? undefined : this.#grades.get(check);
+      const earlier = repeated.includes(check) ? undefined : this.#grades.get(check);
       return earlier ?? judge();
     });
   }
@@ -251,7 +249,8 @@ export class Grader {
       latched.push(key);
       this.#scene.save();
     }
-    return { ...result, needsReset: isBroken };
+    const cause = result.passed || context.isConstraint ? undefined : unreadManifest(check, context);
+    return { ...(cause ?? result), needsReset: isBroken };
   }
 }
 

@@ -61,21 +61,6 @@ export function readFolder(folder: string, name: string, options: FolderOptions 
   return texts;
 }
 
-/** Changes whenever a file in the learner's folder is written, added or removed. It reads none of them. */
-export function folderStamp(folder: string): string {
-  const stamps: string[] = [];
-  for (const file of namesBelow(folder, '.', { withHidden: true })) {
-    try {
-      const { mtimeMs, size } = lstatSync(path.join(folder, file));
-      stamps.push(`${file} ${mtimeMs} ${size}`);
-    } catch {
-      // It was removed just now.
-    }
-    if (stamps.length >= MAX_FILES) break;
-  }
-  return stamps.join('\n');
-}
-
 /** The YAML or JSON documents of a text. None if it is malformed. */
 export function parseDocuments(text: string): unknown[] {
   try {

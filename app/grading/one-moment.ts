@@ -3,12 +3,10 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { Check } from '../contracts/lab/index.ts';
 import type { TraceEvent } from '../contracts/trace/index.ts';
 import type { CheckContext } from './checks/check.ts';
-import { folderStamp } from './host-files.ts';
+import { folderStamp } from './folder-stamp.ts';
 
-/** In a shorter round, nobody's change can take effect between the first check and the last. */
-const LONG_ROUND_MS = 250;
-/** Running the checks again that took at most this share of a round hardly delays its verdict. */
-const QUICK_SHARE = 0.25;
+/** In less time, nobody's change can take effect between the first thing that is read and the last. */
+const MOMENT_MS = 250;
 
 /** Whether a client outside the cluster stored something, or a component was switched. Controllers do not count. */
 function hasEdit(events: readonly TraceEvent[]): boolean {
@@ -49,10 +47,14 @@ export class RoundTimes {
     return result;
   }
 
-  /** The checks that were over at once, and then waited for a slow one. */
-  quickChecks(): Check[] {
-    const roundMs = this.#now() - this.#startedAt;
-    if (roundMs < LONG_ROUND_MS) return [];
-    return [...this.#durations].filter(([, ms]) => ms <= roundMs * QUICK_SHARE).map(([check]) => check);
+  /**
+   * The checks that must pass once more to have held together. A slow check may have read the cluster at any time while
+   * it ran. If it is the only one, the others passed before and after that, so it is not waited for again.
+   */
+  checksToRepeat(): Check[] {
+    if (this.#now() - this.#startedAt < MOMENT_MS) return [];
+    const all = [...this.#durations.keys()];
+    const quick = all.filter((check) => this.#durations.get(check)! < MOMENT_MS);
+    return all.length - quick.length === 1 ? quick : all;
   }
 }

@@ -70,6 +70,24 @@ test('a change that Orrery cannot see is found by the quick checks, without a se
   expect(requests).toHaveBeenCalledOnce();
 });
 
+test('two slow checks that never held together do not finish the step', async () => {
+  await open({ http: { url: 'http://early' } });
+  let isEarly = true;
+  // Nobody edits anything: the first address stops answering just as the second begins to.
+  vi.spyOn(bench.cluster.capability('inside')!, 'get').mockImplementation(async (url) => {
+    if (url === 'http://early') {
+      const code = isEarly ? 200 : 503;
+      await vi.waitUntil(() => !isEarly, { interval: 5, timeout: 10_000 });
+      return { code, body: '' };
+    }
+    await bench.pass(5_000);
+    isEarly = false;
+    return { code: 200, body: '' };
+  });
+  expect(await isDone()).toBe(false);
+  expect(bench.stepView('do').checks.map(({ state }) => state)).toEqual(['failing', 'passing']);
+});
+
 test('a crash loop and heartbeats cost right work no second wait', async () => {
   await open({ absent: labelled('wide') });
   const spec = { containers: [{ name: 'app', image: 'busybox:1.36', command: ['false'] }] };

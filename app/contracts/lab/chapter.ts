@@ -31,6 +31,8 @@ export const relativePath = z
 const nodeCommand = z.strictObject({ node: z.string(), run: z.string() });
 /** What is shown when a command fails: in a task a phrase, and anywhere the output of a second command. */
 const commandFinding = { expected: z.string().optional(), found: z.string().optional() };
+/** The programs of a node that read their files only when they start. */
+const nodeProgram = z.enum(['kubelet', 'runtime']);
 /** YAML reads an unquoted 3 as a number. */
 const answers = z.array(z.union([z.string(), z.number().transform(String)]));
 
@@ -113,7 +115,7 @@ export const checkSpecs = {
     })
     .refine(({ to, reads }) => to ?? reads, 'needs to or reads'),
   /** The running program has loaded this value from its configuration, as a node's Set-up shows it. */
-  loaded: z.strictObject({ node: z.string(), by: z.enum(['kubelet', 'runtime']), setting: z.string(), is: z.string() }),
+  loaded: z.strictObject({ node: z.string(), by: nodeProgram, setting: z.string(), is: z.string() }),
   /** A part with a power switch runs or does not: for what the API cannot show, above all its own absence. */
   component: z.strictObject({ id: z.string(), running: z.boolean() }),
   /** What is true of a node's machine, or of all in `zone/NAME`. `cutOff`: from the control plane. */
@@ -190,8 +192,11 @@ export const checkSpecs = {
     elsewhere: z.literal(true).optional(),
     atMost: z.array(z.strictObject({ verbs: z.array(z.string()), resources: z.array(z.string()) })),
   }),
-  /** The command exits with 0: for files and services that the API does not show. */
-  onNode: nodeCommand.extend(commandFinding),
+  /**
+   * The command exits with 0: for files and services that the API does not show.
+   * With `loadedBy`, that program must also run with what its files say now.
+   */
+  onNode: nodeCommand.extend({ ...commandFinding, loadedBy: nodeProgram.optional() }),
   /** The command exits with 0 in each of the Pods. */
   inPod: z.strictObject({ ...containerTarget, ...commandFinding, run: z.string() }).refine(hasOneTarget, ONE_TARGET),
   /** The log of one of the Pods contains the text. With `grows`, it keeps getting such lines. */

@@ -3,6 +3,7 @@ import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { commandFinding } from '../findings/command-finding.ts';
 import { misplacedResult } from '../findings/misplaced-file.ts';
 import type { CheckContext, CheckType } from './check.ts';
+import { hasLoadedItsFiles } from './loaded.ts';
 
 const TIMEOUT_MS = 20_000;
 const KEPT_OUTPUT = 2_000;
@@ -39,6 +40,7 @@ export const onNode: CheckType<'onNode'> = {
   kind: 'onNode',
   async run(command, context) {
     const { code } = await runOnNode(command, context);
+    if (code === 0 && command.loadedBy) return hasLoadedItsFiles(command.node, command.loadedBy, context);
     if (code === 0) return { passed: true, expected: '', observed: '' };
     const misplaced = context.wantsFindings && misplacedResult(command.run, command.node, context);
     if (misplaced) return misplaced;
