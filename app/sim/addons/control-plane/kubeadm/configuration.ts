@@ -11,17 +11,12 @@ interface Choices {
   readonly hasPodSubnet?: boolean;
 }
 
-/** What `kubeadm init` notes down for those who come later. models cmd/kubeadm/app/phases/uploadconfig */
-export const kubeadmConfiguration = ({
+export const clusterConfigurationText = ({
   endpoint,
   release = INITIAL_RELEASE,
   hasPodSubnet = true,
-}: Choices): object => ({
-  apiVersion: 'v1',
-  kind: 'ConfigMap',
-  metadata: { name: 'kubeadm-config', namespace: 'kube-system' },
-  data: {
-    ClusterConfiguration: `apiServer: {}
+}: Choices): string =>
+  `apiServer: {}
 apiVersion: kubeadm.k8s.io/v1beta4
 caCertificateValidityPeriod: 87600h0m0s
 certificateValidityPeriod: 8760h0m0s
@@ -41,8 +36,14 @@ networking:
   serviceSubnet: 10.96.0.0/16
 proxy: {}
 scheduler: {}
-`,
-  },
+`;
+
+/** What `kubeadm init` notes down for those who come later. models cmd/kubeadm/app/phases/uploadconfig */
+export const kubeadmConfiguration = (choices: Choices): object => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: 'kubeadm-config', namespace: 'kube-system' },
+  data: { ClusterConfiguration: clusterConfigurationText(choices) },
 });
 
 /** The settings that every kubelet gets when it joins or is upgraded. models cmd/kubeadm/app/phases/kubelet: CreateConfigMap */

@@ -47,11 +47,14 @@ export function writeManifest(call: Call, component: string, text: string): void
   writeFile(call, manifestPath(component), text);
 }
 
+export function componentManifest({ node }: Call, component: string, release: string): string {
+  return node.manifests()[component]!.replace(/(image: registry\.k8s\.io\/kube-[\w-]+:).*/, `$1${release}`);
+}
+
 export function writeComponentManifests(call: Call, release: string): void {
-  const manifests = call.node.manifests();
   for (const name of COMPONENTS) {
     call.say(`[control-plane] Creating static Pod manifest for "${name}"`);
-    writeManifest(call, name, manifests[name]!.replace(/(image: registry\.k8s\.io\/kube-[\w-]+:).*/, `$1${release}`));
+    writeManifest(call, name, componentManifest(call, name, release));
   }
 }
 

@@ -44,7 +44,7 @@ const SERVICE_NETWORK = '10.96.0.0/16';
 const KUBEADM_SERVICE_NETWORK = '10.96.0.0/12';
 
 /** The simulated network has fixed addresses, so each of these flags has one possible value. */
-function possibleValues({ node, process }: Call): Record<string, readonly string[]> {
+export function possibleValues({ node, process }: Call): Record<string, readonly string[]> {
   const { hostname } = process.world;
   const hosts = node.loadBalancer.length > 0 ? node.loadBalancer : [node.addressOf(hostname)!, hostname];
   return {

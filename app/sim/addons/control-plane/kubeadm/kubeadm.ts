@@ -8,6 +8,7 @@ import { ConnectionRefusedError, UnreachableError } from '../../../machinery/tra
 import { ADMIN_CONF, KubeadmError, type Call, type KubeadmNode } from './call.ts';
 import { checkExpiration } from './certificates.ts';
 import { parseCommandLine } from './command-line.ts';
+import { CONTROL_PLANE_PHASES, writeControlPlane } from './control-plane-phase.ts';
 import { init, initAddon, INIT_FLAGS } from './init.ts';
 import { join, reset } from './membership.ts';
 import { renew } from './renew.ts';
@@ -51,6 +52,12 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
   'init phase addon kube-proxy': { run: (call) => initAddon(call, 'kube-proxy'), flags: PROXY_FLAGS },
   ...Object.fromEntries(
+    Object.entries(CONTROL_PLANE_PHASES).map(([phase, flags]) => [
+      `init phase control-plane ${phase}`,
+      { run: (call: Call) => writeControlPlane(call, phase), flags },
+    ]),
+  ),
+  ...Object.fromEntries(
     ['all', ...KUBECONFIGS].map((name) => [
       `init phase kubeconfig ${name}`,
       { run: (call: Call) => writeKubeconfigs(call, name) },
@@ -75,7 +82,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   version: { run: version, flags: ['output'] },
 };
 const UNMODELLED =
-  /^(config(?! images (list|pull))|kubeconfig|completion|alpha|upgrade diff|certs generate-csr|init phase(?! (upload-certs|addon|kubeconfig))|(?!upgrade node phase kubelet-config)(join|reset|upgrade \w+) phase)\b/;
+  /^(config(?! images (list|pull))|kubeconfig|completion|alpha|upgrade diff|certs generate-csr|init phase(?! (upload-certs|addon|control-plane|kubeconfig))|(?!upgrade node phase kubelet-config)(join|reset|upgrade \w+) phase)\b/;
 
 /** See docs/reference/nodes.md. */
 export function kubeadm(node: KubeadmNode): Program {
@@ -108,7 +115,7 @@ async function dispatch(process: Process, node: KubeadmNode): Promise<void> {
   const name = Object.keys(COMMANDS).find(
     (command) => `${typed} `.startsWith(`${command} `) && command.includes(' phase') === words.includes('phase'),
   );
-  if (!name && !/^(|help.*|certs|token|upgrade|init phase (addon|kubeconfig))$/.test(typed))
+  if (!name && !/^(|help.*|certs|token|upgrade|init phase (addon|control-plane|kubeconfig))$/.test(typed))
     throw new KubeadmError(`unknown command ${JSON.stringify(typed)} for "kubeadm"`);
   if (!name || flags.has('help')) return say('Simulated commands:', ...usage(name ?? typed.replace(/^help ?/, '')));
   const command = COMMANDS[name]!;
