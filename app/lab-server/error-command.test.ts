@@ -232,6 +232,41 @@ it('does not advise taking back a change to the object that the step is about', 
 });
 
 const notFound = (resource: string, name: string) => `Error from server (NotFound): ${resource} "${name}" not found`;
+it('matches a name within its own kind before it offers another kind', async () => {
+  const budget = (name: string) => manifest('PodDisruptionBudget', name, { spec: { selector: {}, minAvailable: 0 } });
+  const patch = ['kubectl patch pdb cart -n shop -p {}', notFound('poddisruptionbudgets.policy', 'cart')] as const;
+  await lab.apply('shop', budget('cart-open'));
+  await expect.poll(async () => (await explain(...patch))?.fix, DELIVERY).toContain('pdb cart-open');
+  await lab.apply('shop', budget('cart-strict'));
+  await expect.poll(async () => (await explain(...patch))?.explanation, DELIVERY).toContain('cart-strict');
+  expect((await explain(...patch))?.fix ?? '').not.toContain('deployment');
+});
+
+it('blames a variable that has both value and valueFrom on the file only if the file has both', async () => {
+  const valueFrom = { configMapKeyRef: { name: 'settings', key: 'greeting' } };
+  const greeter = (source: object) => {
+    const labels = { app: 'greeter' };
+    const containers = [{ name: 'web', image: 'nginx:1.27', env: [{ name: 'GREETING', ...source }] }];
+    const template = { metadata: { labels }, spec: { containers } };
+    return manifest('Deployment', 'greeter', { spec: { replicas: 0, selector: { matchLabels: labels }, template } });
+  };
+  const afterApplying = (source: object) => {
+    writeFileSync(path.join(cwd, 'greeter.json'), JSON.stringify(greeter(source)));
+    return explain(
+      'kubectl apply -f greeter.json -n shop',
+      'The Deployment "greeter" is invalid: spec.template.spec.containers[0].env[0].valueFrom: Invalid value: "": may not be specified when `value` is not empty',
+    );
+  };
+  await lab.apply('shop', greeter({ value: 'goodbye' }));
+  await expect
+    .poll(() => afterApplying({ valueFrom }), DELIVERY)
+    .toMatchObject({
+      explanation: expect.stringContaining('GREETING has valueFrom in the manifest, but value in the cluster'),
+      fix: 'kubectl set env deployment/greeter -n shop GREETING-',
+    });
+  expect((await afterApplying({ value: 'hello', valueFrom }))?.explanation).toContain('line 1: A variable has either');
+});
+
 const IMMUTABLE = 'The Pod "web" is invalid: spec: Forbidden: pod updates may not change fields other than image';
 
 it.each([

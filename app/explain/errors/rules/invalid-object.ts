@@ -1,13 +1,14 @@
 import { isMap, isNode, type YAMLMap } from 'yaml';
 import { closest } from '../../../base/text/similar.ts';
 import type { CommandHelp } from '../../../contracts/explain/command-help.ts';
-import type { Deployment } from '../../../contracts/k8s/index.ts';
+import type { Deployment, KubeObject } from '../../../contracts/k8s/index.ts';
 import { findProblemsAtCause } from '../../../manifest/cause.ts';
 import { keyName, kindOf, manifestsOf, parseDocuments } from '../../../manifest/manifest.ts';
 import { replace, type Command } from '../command/command.ts';
 import { helpAt, manifestSources, type ManifestSource } from '../command/manifest-sources.ts';
 import { didYouMean, listOf, validName } from '../wording.ts';
 import { immutable, JOB_SELECTOR, REMOVE_JOB_SELECTOR } from './immutable.ts';
+import { mergedVariable } from './merged-variable.ts';
 import { group, type Advice, type Rules } from './rule.ts';
 
 /** The first entry of the API server's list: `spec.ports[0].name: Required value: details`. */
@@ -185,6 +186,9 @@ function invalidObject(command: Command, kind: string, name: string, path: strin
       .find((one) => kindOf(one).kind === kind && keyName(one.getIn(['metadata', 'name'], true)) === name);
     if (!manifest) continue;
     if (detail.includes('`selector` does not match')) return selectorMismatch(command, source, manifest);
+    const isMerged = command.verb === 'apply' && path.endsWith('.valueFrom');
+    const merged = isMerged && mergedVariable(command, manifest.toJSON() as KubeObject);
+    if (merged) return merged;
     return helpAt(command, source, offsetOf(manifest, path), adviceFor(error, command.output, manifest));
   }
   return { explanation: adviceFor(error, command.output, undefined), fix: correctedCommand(command, error) };

@@ -28,6 +28,12 @@ function retargeted(command: Command, { word, typeWord }: Target, { kind = '', m
   return [replace(word, kind === 'Pod' && POD_VERBS.test(command.verb) ? name : `${kindWord(kind)}/${name}`)];
 }
 
+/** An object of the kind that was typed has nearly that name. A Pod's name always begins with its workload's. */
+function hasNearName(kind: string, name: string, names: readonly string[]): boolean {
+  if (closest(name, names)) return true;
+  return kind !== 'Pod' && names.some((one) => `-${one}-`.includes(`-${name}-`) || one.startsWith(name));
+}
+
 const titleOf = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`;
 
 /** Edits that look in the cluster for the object that was meant. */
@@ -83,6 +89,7 @@ export const OBJECT_EDITS: Readonly<Record<string, Edit>> = {
     // A Service that is missing was usually never created, and a namespace is no object of its own to a beginner.
     if (kind === 'release' || (problem.type === 'missing-object' && kind === 'Service' && command.verb !== 'expose'))
       return [];
+    if (problem.type === 'missing-object' && hasNearName(kind, name, problem.choices?.() ?? [])) return [];
     const kinds = kindsFor(command).filter((one) => one !== kind && one !== 'Namespace');
     const other =
       objectNamed(command, name, kinds) ??
