@@ -51,7 +51,7 @@ export function withCalls(chapter: Chapter, drawn: Drawn): Chapter {
         holdsBack: [...(hasQuestion(call) ? HELD_UNTIL_NAMED : HELD_UNTIL_REPAIRED)],
         ...(call.subject ? { subject: call.subject } : {}),
         visitors: call.visitors ?? false,
-        ...(call.visitors ? { layer: 'traffic' as const } : {}),
+        ...(call.visitors ? { overlays: ['traffic' as const] } : {}),
         checks: call.checks,
         constraints: call.constraints,
         capture: call.capture,

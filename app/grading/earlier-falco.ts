@@ -1,4 +1,4 @@
-// Version 0.3 installed Falco differently, and the checks of its tasks and of their saved attempts depend on that.
+// Version 0.3 installed Falco differently, and the tasks that its attempts saved depend on that.
 import { OrreryError } from '../base/errors/index.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { runOnNode } from './checks/on-node.ts';
@@ -29,7 +29,7 @@ export function expectsEarlierFalco(content: object): boolean {
   return text.includes('falco') && !text.includes(UNIT);
 }
 
-/** Gives such a chapter or task the unit `falco`, alerts with nothing appended, and an `outbound` for all addresses. */
+/** Gives such a task the unit `falco`, alerts with nothing appended, and an `outbound` for all addresses. */
 export async function installExpectedFalco(content: object, cluster: Cluster): Promise<void> {
   if (cluster.provider !== 'sim' || !expectsEarlierFalco(content)) return;
   for (const node of cluster.capability('nodeShell')?.nodes() ?? []) {

@@ -103,9 +103,9 @@ title: Panes
 minutes: 5
 difficulty: beginner
 steps:
-${step('find', 'lead: terminal, holdsBack: [map], subject: [Node],')}
+${step('find', 'holdsBack: [map], subject: [Node],')}
 ${step('narrow', 'needs: [find], holdsBack: [band],')}
-${step('write', 'needs: [narrow], lead: editor, overlays: [resources],')}
+${step('write', 'needs: [narrow], overlays: [resources],')}
 ${step('search', 'needs: [write], holdsBack: [map], subject: [kubelet],')}
 ---
 ${['find', 'narrow', 'write', 'search'].map((id) => `:::task{#${id}}\nSee \`note.yaml\`.\n:::\n`).join('\n')}`;

@@ -4,7 +4,12 @@ import { firstControlsSetting, hiddenControls } from './calm-start.ts';
 
 const UNTOUCHED = { stepsDone: 0, stepsSkipped: 0 };
 const FIRST = { ...UNTOUCHED, hides: ['replay', 'views', 'editor', 'layers'] } as const;
-const STEPS: readonly Partial<StepView>[] = [{}, { reveals: ['replay'] }, { view: 'preview' }, { layer: 'traffic' }];
+const STEPS: readonly Partial<StepView>[] = [
+  {},
+  { reveals: ['replay'] },
+  { view: 'preview' },
+  { overlays: ['traffic'] },
+];
 
 const stepsAt = (current: number, closed: StepView['state'] = 'done') =>
   STEPS.map((step, index) => ({ ...step, state: index < current ? closed : 'open', isActive: index === current }));

@@ -7,7 +7,7 @@ import type { ChapterSummary, LayerName, StepView, StepViewName } from '../../ap
 import { overlaysOf } from '../../app/shared/map/step-picture.ts';
 
 type Chapter = Pick<ChapterSummary, 'hides' | 'stepsDone' | 'stepsSkipped'>;
-type Step = Pick<StepView, 'reveals' | 'view' | 'layer' | 'overlays' | 'state' | 'isActive'>;
+type Step = Pick<StepView, 'reveals' | 'view' | 'overlays' | 'state' | 'isActive'>;
 
 const GROUP_OF_VIEW: Readonly<Record<StepViewName, ControlGroup | undefined>> = {
   architecture: undefined,

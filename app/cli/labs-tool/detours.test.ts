@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { loadChapter, type LoadedChapter } from '../../course/loader/loader.ts';
 import { Bench } from './bench.ts';
-import { gradeInChapter, readCases } from './grade.ts';
+import { gradeCase, readCases } from './grade.ts';
 import { simulated } from './ground.ts';
 
 const CASES = ['detours.json', 'slips.json']
@@ -28,7 +28,7 @@ afterEach(() => bench.dispose());
 
 test.each(CASES)('$chapter/$step: $id should $should', async (attempt) => {
   const complaints: string[] = [];
-  for await (const complaint of gradeInChapter(attempt, chapterOf(attempt.chapter), bench)) complaints.push(complaint);
+  for await (const complaint of gradeCase(attempt, chapterOf(attempt.chapter), bench)) complaints.push(complaint);
   expect(complaints).toEqual([]);
 });
 

@@ -8,10 +8,7 @@ import type { DrawnTask } from '../../practice/index.ts';
 import { Filler } from '../../practice/tasks/variables.ts';
 import { withoutRequests } from '../../grading/checks/requested.ts';
 import type { Bench } from './bench.ts';
-import { scanChapters } from './built-chapters.ts';
 import { printed, toldInRep, toldInStep, toldInTask, wordingProblems } from './feedback.ts';
-import { afterMovedIncidents } from './moved-incidents-case.ts';
-import { afterSplits } from './split-case.ts';
 import { attemptTask, describeResult } from './task-proofs.ts';
 
 function toPattern(source: string, context: z.RefinementCtx): RegExp {
@@ -82,20 +79,7 @@ function drawWith({ chapter }: LoadedChapter, first: readonly string[]): Record<
 }
 
 /** Plays one attempt at a step. Yields a complaint when it is graded differently from what the case says. */
-export async function* gradeCase(recorded: GradingCase, named: LoadedChapter, bench: Bench): AsyncIterable<string> {
-  const { chapters } = scanChapters(path.dirname(named.folder));
-  const course = chapters.map(({ chapter }) => chapter);
-  const attempt = afterMovedIncidents(afterSplits(recorded, course), course);
-  const loaded = chapters.find(({ chapter }) => chapter.id === attempt.chapter) ?? named;
-  yield* gradeInChapter(attempt, loaded, bench);
-}
-
-/** For a case that names the chapter in which its step stands today. */
-export async function* gradeInChapter(
-  attempt: GradingCase,
-  loaded: LoadedChapter,
-  bench: Bench,
-): AsyncIterable<string> {
+export async function* gradeCase(attempt: GradingCase, loaded: LoadedChapter, bench: Bench): AsyncIterable<string> {
   const steps = loaded.chapter.steps.map((one) =>
     attempt.whole && one.id === attempt.step ? one : withoutRequests(one),
   );
@@ -105,7 +89,6 @@ export async function* gradeInChapter(
   });
   for (const line of [...attempt.before, ...attempt.commands]) {
     const [, directive, id = ''] = /^#(done|skip) +(\S+)/.exec(line) ?? [];
-    if (loaded.chapter.removedSteps?.includes(id)) continue;
     if (directive === undefined) await bench.play([mayFail(line)]);
     else if (directive === 'skip') await run.skip(id);
     else if (!(await bench.completes(run.step(id))) && bench.stepView(id).state !== 'skipped')

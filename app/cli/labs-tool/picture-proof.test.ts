@@ -40,7 +40,7 @@ async function problemsOf(step: string, isInCourse = false): Promise<string> {
 it('fails a step that holds something back and still shows the answer, unless it says why', async () => {
   await open(
     { holdsBack: ['explanations'] },
-    { holdsBack: ['answer'] },
+    { holdsBack: ['band'] },
     { holdsBack: ['explanations'], whyAnswerShows: 'The task is to read the map.' },
   );
   expect(await problemsOf('ask-0')).toMatch(/the picture answers the question of step ask-0 with ".*wet/);
@@ -66,14 +66,14 @@ it('reads the band of a step that folds the map', async () => {
 });
 
 it('lets the map answer a step that holds nothing back, in the course too', async () => {
-  await open({ lead: 'terminal', view: 'architecture' }, { holdsBack: [] }, { holdsBack: ['explanations'] });
+  await open({ view: 'architecture' }, { holdsBack: [] }, { holdsBack: ['explanations'] });
   expect(await problemsOf('ask-0')).toBe('');
   expect(await problemsOf('ask-1', true)).toBe('');
   expect(await problemsOf('ask-2', true)).toContain('the picture answers');
 });
 
 it('holds the map back until the learner answers or asks for the solution', async () => {
-  const run = await open({ holdsBack: ['answer'] }, { holdsBack: ['answer'] });
+  const run = await open({ holdsBack: ['band'] }, { holdsBack: ['band'] });
   const heldBack = ['map', 'band'];
   expect(run.view().steps[0]!.heldBack).toEqual(heldBack);
   expect((await run.answer('ask-0', 'dry')).steps[0]!.heldBack).toEqual(heldBack);

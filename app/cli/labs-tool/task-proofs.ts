@@ -87,7 +87,7 @@ async function expectUntouched(bench: Bench, when: string): Promise<void> {
 async function expectSolved({ task }: DrawnTask, bench: Bench): Promise<void> {
   const solved = await attemptTask(bench, task);
   expectFullScore(solved, bench);
-  if (!task.mayChange && solved.leftBehind?.length)
+  if (solved.leftBehind?.length)
     throw new Error(`targets does not cover what it changes: ${solved.leftBehind.join('; ')}`);
 }
 

@@ -4,15 +4,14 @@ import { POD_PLACE } from '../explain/pod-settings.ts';
 import { SCENARIO_IDS } from '../explain/rehearsal.ts';
 import { VISITOR_RATE } from '../explain/traffic.ts';
 import { CONTROL_GROUPS } from './controls.ts';
+import { heldTopic, removedField } from './removed.ts';
 import { taskCheckSpecs } from './task-checks.ts';
 import {
   COMPONENT_NAMES,
   DETAIL_NAMES,
-  HELD_TOPICS,
   INSIDE_COMPONENTS,
   LAYER_NAMES,
   MAP_SIDES,
-  LEAD_PANES,
   POINT_KINDS,
   STEP_REPLAYS,
   STEP_VIEWS,
@@ -433,17 +432,15 @@ const step = z.strictObject({
   title: z.string().optional(),
   /** Shown when the step becomes the current one. */
   view: z.enum(STEP_VIEWS).optional(),
-  /** The pane that gets most of the room. Default: the editor with `view: editor`, and otherwise the map. */
-  lead: z.enum(LEAD_PANES).optional(),
+  lead: removedField('Delete it. With view: editor, a step offers the editor.'),
   /** What of a command's journey the step is about. */
   replay: z.enum(STEP_REPLAYS).optional(),
-  /** The layer of the Architecture view that the step is about. */
-  layer: z.enum(LAYER_NAMES).optional(),
+  layer: removedField('Use overlays: [NAME], or overlays: [] in place of layer: components.'),
   /** The overlays of the map that the step is about. */
   overlays: z.array(z.enum(LAYER_NAMES)).optional(),
   ...stepFocus.shape,
   /** What the map keeps to itself until the question is answered. */
-  holdsBack: z.array(z.enum(['answer', ...HELD_TOPICS])).optional(),
+  holdsBack: z.array(heldTopic).optional(),
   /** One sentence: why the map may show the answer while the question is open. */
   whyAnswerShows: z.string().min(1).optional(),
   /** Shown once the step is done, because it would give the answer away. */

@@ -1,5 +1,6 @@
 // The checks that judge a whole state rather than one object (see docs/contributing/writing-tasks.md).
 import * as z from 'zod';
+import { removedField } from './removed.ts';
 
 const text = z.union([z.string(), z.number().transform(String)]);
 const labels = z.record(z.string(), text);
@@ -8,9 +9,8 @@ const labels = z.record(z.string(), text);
 const objectKey = z.string().regex(/^([A-Z]\w+|\*) \S+$/, 'needs the form "Kind namespace/name"');
 export const objectKeys = z.array(objectKey);
 
-/** How version 0.2 said what a task is about. */
-export const allowedChanges = z.record(objectKey, z.union([z.enum(['all', 'new', 'existing']), z.array(z.string())]));
-export type AllowedChanges = z.infer<typeof allowedChanges>;
+/** The objects that `unchanged` leaves out. Only the keys count. */
+const exceptions = z.record(objectKey, z.union([z.enum(['all', 'new', 'existing']), z.array(z.string())]));
 
 /** Connections with these Pods. What is left out is not restricted. */
 const connections = z.array(
@@ -42,11 +42,10 @@ export const taskCheckSpecs = {
     only: objectKeys.optional(),
     /** Only changes in or below fields of these names count. `uid` stands for deleting the object. */
     fields: z.array(z.string()).optional(),
-    except: allowedChanges.default({}),
+    except: exceptions.default({}),
     /** The texts that files in the learner's folder began with. */
     files: z.record(z.string(), z.string()).default({}),
-    /** Accepted from version 0.2, and ignored. */
-    mentioned: z.array(z.string()).optional(),
+    mentioned: removedField('Delete it, and name the objects under only.'),
   }),
   /** What worked in the saved state still works, the targets aside. */
   intact: z.strictObject({ targets: objectKeys }),

@@ -2,7 +2,8 @@
 import * as z from 'zod';
 import { COMPETENCIES } from '../practice/exams.ts';
 import { action, chapterSchema, check, id, relativePath, route, solutionLine } from './chapter.ts';
-import { allowedChanges, objectKeys } from './task-checks.ts';
+import { removedField } from './removed.ts';
+import { objectKeys } from './task-checks.ts';
 
 export const competency = z.string().refine((name) => COMPETENCIES.has(name), 'is not a known competency');
 
@@ -73,8 +74,7 @@ export const taskPartSchema = z.strictObject({
   targets: objectKeys.optional(),
   /** What the task asks to install with privileges, such as a network add-on. */
   privileged: objectKeys.default([]),
-  /** The older form of `targets`. */
-  mayChange: allowedChanges.optional(),
+  mayChange: removedField('List its keys under targets.'),
   /** Why a mutant of the solution rightly gets full points, by a part of its description. */
   equivalent: z.record(z.string(), z.string()).default({}),
   hints: z.array(z.string()).optional(),

@@ -45,20 +45,10 @@ export type DetailName = (typeof DETAIL_NAMES)[number];
  * too. `explanations` and `unreported` leave facts out of every view. With `clues`, Orrery shows nothing of the cluster
  * but its visitors.
  */
-export type HeldBack = readonly ('map' | 'band' | 'explanations' | 'unreported' | 'clues')[];
+export type HeldBack = readonly HeldTopic[];
 
-/** What `holdsBack` may name besides `answer`. The last four come from earlier releases. */
-export const HELD_TOPICS = [
-  'map',
-  'band',
-  'explanations',
-  'unreported',
-  'clues',
-  'paths',
-  'inside',
-  'leaders',
-  'counts',
-] as const;
+/** What `holdsBack` may name. */
+export const HELD_TOPICS = ['map', 'band', 'explanations', 'unreported', 'clues'] as const;
 export type HeldTopic = (typeof HELD_TOPICS)[number];
 
 /** The components that Look inside opens. */
@@ -199,7 +189,6 @@ export interface StepView {
   /** Its task ends with a request that its checks do not wait for. */
   readonly endsWithRequest?: boolean;
   readonly replay?: StepReplay;
-  readonly layer?: LayerName;
   readonly overlays?: readonly LayerName[];
   /** What Look inside opens: one of `INSIDE_COMPONENTS`, a `NODE_PLACE`, or `Pod/NAME` with a name or its start. */
   readonly inside?: string;

@@ -6,7 +6,8 @@ import { gfmFromMarkdown } from 'mdast-util-gfm';
 import { toHast } from 'mdast-util-to-hast';
 import { directive } from 'micromark-extension-directive';
 import { gfm } from 'micromark-extension-gfm';
-import { HELD_TOPICS, type Block, type HeldTopic } from '../../contracts/lab/index.ts';
+import type { Block, HeldTopic } from '../../contracts/lab/index.ts';
+import { heldTopic } from '../../contracts/lab/removed.ts';
 import { ROUTE_PAGE } from '../../contracts/lab/reference.ts';
 import { routeQuote } from '../reference/route-quote.ts';
 import { LAB_ONLY_TAG } from './lab-only.ts';
@@ -176,8 +177,8 @@ function choiceOf(
 
 function heldTopicsIn(list: string): HeldTopic[] {
   return list.split(',').map((name) => {
-    const topic = HELD_TOPICS.find((known) => known === name.trim());
-    if (!topic) throw new Error(`a prediction cannot hold back ${name}; known are ${HELD_TOPICS.join(', ')}`);
+    const { data: topic, error } = heldTopic.safeParse(name.trim());
+    if (!topic) throw new Error(`holdsBack of a prediction: ${error?.issues[0]?.message}`);
     return topic;
   });
 }

@@ -14,7 +14,6 @@ import { drillViews, withCalls, withoutDiagnosis } from '../drills.ts';
 import { drawCalls } from '../incident-draw.ts';
 import { offByPlan } from '../planned-off.ts';
 import { progressForNextPlay, startOfNextPlay } from '../play-again.ts';
-import { installExpectedFalco } from '../../grading/earlier-falco.ts';
 import { act, type ActionContext } from '../../grading/faults/actions.ts';
 import { withFigures } from '../figures/figures.ts';
 import { gainOf, isOwnWork, type PlayedChapter } from '../gains.ts';
@@ -467,7 +466,6 @@ export class ChapterRun implements Disposable {
     const hasNewObjects = await this.#enter();
     const isResumed = this.#scene.recall();
     if (hasNewObjects) this.#scene.forgetObservations(steps.map(({ id }) => id));
-    await installExpectedFalco(this.chapter, cluster);
     if (isResumed) await this.#reconnectGit();
     if (isResumed) this.#warmAt = clock.now() + WARM_UP_MS;
     else {

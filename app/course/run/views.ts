@@ -120,7 +120,6 @@ export function stepView(step: Step, progress: StepProgress, isActive: boolean, 
     ...(step.visitors === undefined
       ? {}
       : { visitors: typeof step.visitors === 'string' ? { to: step.visitors } : step.visitors }),
-    ...(step.layer ? { layer: step.layer } : {}),
     ...(step.overlays ? { overlays: step.overlays } : {}),
     ...(step.inside ? { inside: step.inside } : {}),
     ...comparedNodesOf(step),

@@ -14,7 +14,8 @@ import { solutionOf } from '../../course/run/solution.ts';
 import { questionView } from '../../course/run/views.ts';
 import { docLinksOf } from './doc-links.ts';
 import { withGeneralRules } from './general-rules.ts';
-import { parseTask, type TaskFile } from './task-file.ts';
+import { parseSavedTask } from './saved-task.ts';
+import type { TaskFile } from './task-file.ts';
 import { drawValues, Filler, type Values } from './variables.ts';
 
 export interface DrawnTask {
@@ -110,7 +111,7 @@ export function drawTask({ file, summary, matter, choices }: TaskFile, seed: num
 }
 
 /** For an attempt's own copy of its task, which an update of Orrery does not change. */
-export const drawFromSource = (source: string, seed: number): DrawnTask => drawTask(parseTask(source), seed);
+export const drawFromSource = (source: string, seed: number): DrawnTask => drawTask(parseSavedTask(source), seed);
 
 function fillPart(part: object, filler: Filler, at: Issue['path']): unknown {
   const fields = Object.entries(part).filter(([key]) => key !== 'vars' && key !== 'variants');
@@ -137,7 +138,6 @@ function merge(task: Task, variant: TaskPart): Task {
     capture: { ...task.capture, ...variant.capture },
     targets: variant.targets ? [...(task.targets ?? []), ...variant.targets] : task.targets,
     privileged: [...task.privileged, ...variant.privileged],
-    mayChange: variant.mayChange ? { ...task.mayChange, ...variant.mayChange } : task.mayChange,
     equivalent: { ...task.equivalent, ...variant.equivalent },
     brokenBy: { ...task.brokenBy, ...variant.brokenBy },
     setup: [...task.setup, ...variant.setup],

@@ -1,6 +1,5 @@
 // The rules that every task has beside those of its statement, and the list of what else the learner changed.
 import { check } from '../../contracts/lab/chapter.ts';
-import type { AllowedChanges } from '../../contracts/lab/task-checks.ts';
 import type { Task } from '../../contracts/lab/task.ts';
 import type { TaskResult } from '../../contracts/practice/index.ts';
 import { compareWithStart } from '../../grading/changes/comparison.ts';
@@ -9,28 +8,14 @@ import { targetTest } from '../../grading/changes/keys.ts';
 import { nodeAccess } from '../../grading/changes/unsafe-settings.ts';
 import type { CheckContext } from '../../grading/checks/index.ts';
 
-type Scope = Required<Pick<Task, 'targets' | 'privileged'>>;
-
-/** What `mayChange` says in today's terms. Its lists of fields no longer count, except where they name a privilege. */
-function scopeOfOlderTask(mayChange: AllowedChanges): Scope {
-  const entries = Object.entries(mayChange);
-  const privileged = entries.flatMap(([key, allowed]) => {
-    const namesPrivilege =
-      Array.isArray(allowed) && allowed.some((word) => /^host|^privileged$|^Unconfined$|^capab/.test(word));
-    return namesPrivilege || /^(\w*RoleBinding|\*) /.test(key) ? key : [];
-  });
-  return { targets: Object.keys(mayChange), privileged: [...privileged, 'DaemonSet kube-system/*'] };
-}
-
-/** A task with neither `targets` nor `mayChange` stays as it is: nothing tells what it asks to delete. */
+/** A task without `targets` stays as it is: nothing tells what it asks to delete. */
 export function withGeneralRules(task: Task): Task {
-  const older = task.mayChange && scopeOfOlderTask(task.mayChange);
-  if (!task.targets && !older) return task;
-  const targets = [...(task.targets ?? []), ...(older?.targets ?? [])];
+  const { targets } = task;
+  if (!targets) return task;
   const all = [...task.checks, ...task.constraints];
   // An `rbac` check judges every permission that anybody gains.
   const bindings = all.some(({ rbac }) => rbac) ? ['RoleBinding *', 'ClusterRoleBinding *'] : [];
-  const privileged = [...task.privileged, ...(older?.privileged ?? []), ...bindings];
+  const privileged = [...task.privileged, ...bindings];
   const openNamespaces = all.flatMap(({ admission }) =>
     admission?.allowed && nodeAccess({ spec: admission.spec }).length > 0 ? admission.namespace : [],
   );
@@ -47,7 +32,6 @@ export function withGeneralRules(task: Task): Task {
   );
   return {
     ...task,
-    targets,
     setup: [...task.setup, { settle: true }, { 'state.record': true }],
     constraints: [...own, ...rules.map((rule) => check.parse(rule))],
   };
@@ -55,7 +39,7 @@ export function withGeneralRules(task: Task): Task {
 
 /** What the review lists as left behind: the changes that the task did not ask for and that broke no rule. */
 export async function leftBehind(
-  { targets, mayChange, files }: Task,
+  { targets, files }: Task,
   { checks }: TaskResult,
   context: CheckContext,
 ): Promise<string[]> {
@@ -67,7 +51,5 @@ export async function leftBehind(
     return [];
   const { start, now } = await compareWithStart(context, files);
   const isTarget = targetTest(targets);
-  // `mayChange` did not name everything that its task asks to create.
-  const all = differences(start, now).filter(({ how }) => !mayChange || how !== 'created');
-  return describeDifferences(all.filter((one) => isLeftBehind(one, isTarget)));
+  return describeDifferences(differences(start, now).filter((one) => isLeftBehind(one, isTarget)));
 }

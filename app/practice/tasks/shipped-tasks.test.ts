@@ -1,8 +1,9 @@
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { EXAMS } from '../../contracts/practice/index.ts';
-import { drawFromSource } from './draw.ts';
+import { drawFromSource, drawTask } from './draw.ts';
 import { TaskLibrary } from './library.ts';
+import { parseTask } from './task-file.ts';
 
 const TOLERANCE_PERCENT = 4;
 const library = new TaskLibrary(path.resolve(import.meta.dirname, '../../../labs'));
@@ -27,8 +28,21 @@ test('every check that runs a command says what it expects, and how to show what
 });
 
 describe('a task that an earlier version saved', () => {
-  const savedWith = (field: string) =>
-    drawFromSource(library.source('heaviest-pod').replace(/^targets:\n.*\n/m, field), 0).task;
+  const sourceWith = (field: string) => library.source('heaviest-pod').replace(/^targets:\n.*\n/m, field);
+  const savedWith = (field: string) => drawFromSource(sourceWith(field), 0).task;
+
+  test('may have mayChange, which an author is told to replace', () => {
+    const written = parseTask(sourceWith('mayChange: { Pod *: all }\n'));
+    expect(() => drawTask(written, 0)).toThrow('mayChange: was removed. List its keys under targets.');
+  });
+
+  test('has the mayChange of its variant too', () => {
+    const source = sourceWith('mayChange: { Pod *: all }\n');
+    const withVariant = source.replace('{ id: cpu,', '$& mayChange: { Job *: [hostPID] },');
+    const { task } = drawFromSource(withVariant, 0);
+    expect(task.targets).toEqual(['Pod *', 'Job *']);
+    expect(task.privileged).toContain('Job *');
+  });
 
   test('gets no further rule without mayChange', () => {
     expect(savedWith('').constraints).toEqual([]);

@@ -3,12 +3,10 @@ import type { Step } from '../../contracts/lab/index.ts';
 import { COMPONENT_NAMES } from '../../contracts/lab/view.ts';
 import { componentsInQuestion, hasSeenComponents, opensWithComponents, overlaysOf } from './step-picture.ts';
 
-it('reads the views and layers of older chapters as overlays', () => {
-  expect(overlaysOf({ layer: 'traffic' })).toEqual(['traffic']);
-  expect(overlaysOf({ layer: 'components' })).toEqual([]);
+it('takes the overlays from the step, or else from its view', () => {
   expect(overlaysOf({ view: 'journey' })).toEqual([]);
   expect(overlaysOf({ view: 'editor' })).toBeUndefined();
-  expect(overlaysOf({ layer: 'traffic', overlays: ['storage'] })).toEqual(['storage']);
+  expect(overlaysOf({ view: 'architecture', overlays: ['storage'] })).toEqual(['storage']);
 });
 
 it('draws the components that were introduced, and all once another is named', () => {

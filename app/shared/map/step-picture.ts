@@ -4,14 +4,9 @@ import { COMPONENT_NAMES, type ChapterSummary, type LayerName, type StepView } f
 import { kindOf } from '../diagram/parts.ts';
 import { taughtComponents } from '../diagram/taught.ts';
 
-/** Undefined: the step leaves the overlays as they are. `layer: components` is the plain map of older chapters. */
-export function overlaysOf({
-  view,
-  layer,
-  overlays,
-}: Pick<StepView, 'view' | 'layer' | 'overlays'>): readonly LayerName[] | undefined {
+/** Undefined: the step leaves the overlays as they are. */
+export function overlaysOf({ view, overlays }: Pick<StepView, 'view' | 'overlays'>): readonly LayerName[] | undefined {
   if (overlays) return overlays;
-  if (layer) return layer === 'components' ? [] : [layer];
   return view === 'architecture' || view === 'journey' ? [] : undefined;
 }
 

@@ -87,10 +87,10 @@ function watchFor(cue: Cue, card: () => Element, onCue: () => void, except: stri
 }
 
 function showPicture(stage: StageState, step: StepView): void {
-  const { view, layer, overlays, inside } = step;
+  const { view, overlays, inside } = step;
   showOnMap(stage, step);
   // The tab does not change under the learner's hands. Preview would hide the cluster, so only they open it.
   if (view === 'preview' || document.activeElement?.closest('#stage-picture')) return;
   if (view && view !== 'editor') prepareView(stage, view);
-  else if ((layer ?? overlays ?? inside) || stage.tab === 'preview') prepareView(stage, 'architecture');
+  else if ((overlays ?? inside) || stage.tab === 'preview') prepareView(stage, 'architecture');
 }

@@ -56,9 +56,8 @@ it('draws where a visitor fails, but not why, while explanations are held back',
   expect(shown(failing, ['explanations'])).toContain('request fails');
 });
 
-it('folds the map for the entries of earlier releases', () => {
-  expect(heldBackBy(['answer', 'explanations'])).toEqual(['map', 'band', 'explanations']);
-  expect(heldBackBy(['paths', 'inside', 'leaders'])).toEqual(['map']);
+it('folds the map for an entry that empties the band', () => {
+  expect(heldBackBy(['band', 'explanations'])).toEqual(['map', 'band', 'explanations']);
 });
 
 it("leaves the last step's result in view until the reader has arrived", () => {

@@ -5,22 +5,16 @@ type Reading = Pick<ChapterView, 'blocks' | 'predictions'> & {
   readonly steps: readonly Pick<StepView, 'id' | 'state' | 'isActive' | 'waitsForReader' | 'heldBack'>[];
 };
 
-/** Names and counts can stand in the band. What the other entries of earlier releases hid cannot. */
-const MEANINGS: Readonly<Record<HeldTopic | 'answer', HeldBack>> = {
+const MEANINGS: Readonly<Record<HeldTopic, HeldBack>> = {
   map: ['map'],
   band: ['map', 'band'],
   explanations: ['explanations'],
   unreported: ['unreported'],
   clues: ['map', 'unreported', 'explanations', 'clues'],
-  answer: ['map', 'band'],
-  counts: ['map', 'band'],
-  paths: ['map'],
-  inside: ['map'],
-  leaders: ['map'],
 };
 
 /** @param holdsBack as a chapter writes it */
-export function heldBackBy(holdsBack: readonly (HeldTopic | 'answer')[] = []): HeldBack {
+export function heldBackBy(holdsBack: readonly HeldTopic[] = []): HeldBack {
   return [...new Set(holdsBack.flatMap((entry) => MEANINGS[entry]))];
 }
 
