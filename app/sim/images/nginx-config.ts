@@ -119,9 +119,8 @@ class ConfigurationParser {
 
 /** The directives of the `http` block that its servers obey. */
 const INHERITED =
-  'root index add_header ssl_protocols ssl_certificate proxy_http_version proxy_set_header access_log error_log'.split(
-    ' ',
-  );
+  `root index autoindex default_type error_page add_header ssl_protocols ssl_certificate access_log error_log
+proxy_http_version proxy_set_header proxy_connect_timeout proxy_read_timeout`.split(/\s/);
 
 export const blocksOf = (name: string, directives: readonly Directive[]): (readonly Directive[])[] =>
   directives.filter((directive) => directive.name === name).map(({ block = [] }) => block);
@@ -149,11 +148,12 @@ export function serversOf(configuration: readonly Directive[]): Server[] {
   return http
     .filter(({ name }) => name === 'server')
     .map(({ block = [] }) => {
+      const isInherited = ({ name }: Directive): boolean => INHERITED.includes(name) && !setting(name, block);
       return {
         upstreams,
         listens: listensOf(block),
         names: block.filter(({ name }) => name === 'server_name').flatMap(({ args }) => args),
-        directives: [...[...configuration, ...http].filter(({ name }) => INHERITED.includes(name)), ...block],
+        directives: [...[...configuration, ...http].filter(isInherited), ...block],
         locations: block
           .filter(({ name }) => name === 'location')
           .map((directive): Location =>

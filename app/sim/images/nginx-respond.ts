@@ -4,7 +4,8 @@ import type { HttpRequest, HttpResponse } from '../userland/http-server.ts';
 import { folderList } from './nginx-autoindex.ts';
 import { locationFor, setting, type Directive, type Location, type Server } from './nginx-config.ts';
 import { writeLog } from './nginx-files.ts';
-import { connectionHeader, Upstream } from './nginx-upstream.ts';
+import { proxied } from './nginx-proxy.ts';
+import { expand } from './nginx-variables.ts';
 import type { Capture } from '../machinery/capture.ts';
 import type { Connection } from '../machinery/streams.ts';
 
@@ -36,6 +37,8 @@ const TITLES: Readonly<Record<number, string>> = {
   504: 'Gateway Time-out',
 };
 const DEFAULT_ROOT = '/etc/nginx/html';
+/** `add_header` without `always` is for these. */
+const SUCCESSES = [200, 201, 204, 206, 301, 302, 303, 304, 307, 308];
 const encoder = new TextEncoder();
 
 interface Answer {
@@ -43,6 +46,8 @@ interface Answer {
   readonly body: Uint8Array;
   readonly type: string;
   readonly headers?: Readonly<Record<string, string>>;
+  /** nginx's own page for a status, which `error_page` replaces. */
+  readonly isBuiltIn?: true;
 }
 
 /** One request through the configuration, with its line in the access log. */
@@ -54,11 +59,11 @@ export async function respond(
 ): Promise<HttpResponse> {
   const { clock } = process.world;
   const client = remoteAddress.split(':')[0]!;
-  const answer = await answerFor(process, server, request, client, capture);
+  const answer = await answerOrErrorPage(process, server, request, client, capture);
   const inLocation = locationFor(server, request.path.split('?')[0]!)?.directives ?? [];
   const headers = Object.fromEntries(
     (inLocation.some(({ name }) => name === 'add_header') ? inLocation : server.directives)
-      .filter(({ name }) => name === 'add_header')
+      .filter(({ name, args }) => name === 'add_header' && (args[2] === 'always' || SUCCESSES.includes(answer.status)))
       .map(({ args }) => [args[0]!, expand(args[1] ?? '', request, client, process)]),
   );
   writeLog(
@@ -89,6 +94,26 @@ export async function respond(
   };
 }
 
+/** models ngx_http_send_error_page */
+async function answerOrErrorPage(
+  process: Process,
+  server: Server,
+  request: HttpRequest,
+  client: string,
+  capture?: Capture,
+): Promise<Answer> {
+  const answer = await answerFor(process, server, request, client, capture);
+  if (!answer.isBuiltIn) return answer;
+  const inLocation = locationFor(server, request.path.split('?')[0]!)?.directives ?? [];
+  const path = (inLocation.some(({ name }) => name === 'error_page') ? inLocation : server.directives)
+    .find(({ name, args }) => name === 'error_page' && args.includes(String(answer.status)))
+    ?.args.at(-1);
+  if (!path?.startsWith('/')) return answer;
+  const headers = { host: request.headers['host'] ?? '' };
+  const page = await answerFor(process, server, { ...request, method: 'GET', path, headers }, client);
+  return page.status === 200 ? { status: answer.status, type: page.type, body: page.body } : page;
+}
+
 async function answerFor(
   process: Process,
   server: Server,
@@ -100,11 +125,13 @@ async function answerFor(
   const location = locationFor(server, path);
   const levels = [location?.directives, server.directives];
   const returned =
-    location?.directives.find(({ name }) => name === 'return') ??
-    server.directives.find(({ name }) => name === 'return');
-  if (returned) return returnAnswer(process, returned, location, request, client);
-  const upstream = setting('proxy_pass', location?.directives);
-  if (upstream) return proxied(process, server, upstream[0]!, request, path, location!, capture);
+    server.directives.find(({ name }) => name === 'return') ??
+    location?.directives.find(({ name }) => name === 'return');
+  if (returned) return returnAnswer(process, returned, levels, request, client);
+  if (location && setting('proxy_pass', location.directives)) {
+    const answer = await proxied(process, server, location, request, { client, capture });
+    return typeof answer === 'number' ? errorAnswer(process, answer) : answer;
+  }
   if (location?.directives.some(({ name }) => name === 'stub_status'))
     return {
       status: 200,
@@ -120,12 +147,13 @@ async function answerFor(
 function returnAnswer(
   process: Process,
   { args }: Directive,
-  location: Location | undefined,
+  levels: readonly (readonly Directive[] | undefined)[],
   request: HttpRequest,
   client: string,
 ): Answer {
   const status = Number(args[0]);
-  if (Number.isNaN(status)) return { ...errorAnswer(process, 302), headers: { Location: args[0]! } };
+  if (Number.isNaN(status))
+    return { ...errorAnswer(process, 302), headers: { Location: expand(args[0]!, request, client, process) } };
   const text = args[1] === undefined ? undefined : expand(args[1], request, client, process);
   if (status >= 300 && status < 400) return { ...errorAnswer(process, status), headers: { Location: text ?? '' } };
   if (text === undefined)
@@ -133,7 +161,7 @@ function returnAnswer(
   return {
     status,
     body: encoder.encode(text),
-    type: setting('default_type', location?.directives)?.[0] ?? 'application/octet-stream',
+    type: setting('default_type', ...levels)?.[0] ?? 'text/plain',
   };
 }
 
@@ -173,9 +201,7 @@ function fileAnswer(
     return staticAnswer(
       files.read(found),
       files.stat(found).mtime,
-      TYPES[found.slice(found.lastIndexOf('.') + 1)] ??
-        setting('default_type', ...levels)?.[0] ??
-        'application/octet-stream',
+      TYPES[found.slice(found.lastIndexOf('.') + 1)] ?? setting('default_type', ...levels)?.[0] ?? 'text/plain',
       request,
       process,
     );
@@ -225,74 +251,12 @@ function staticAnswer(body: Uint8Array, mtime: number, type: string, request: Ht
   };
 }
 
-async function proxied(
-  process: Process,
-  { upstreams, names, directives }: Server,
-  upstream: string,
-  request: HttpRequest,
-  path: string,
-  location: Location,
-  capture: Capture | undefined,
-): Promise<Answer> {
-  const [, scheme = 'http', authority = '', base = ''] = /^(https?):\/\/([^/]+)(.*)$/.exec(upstream) ?? [];
-  const [host = '', port = '80'] = (upstreams.get(authority)?.next() ?? authority).split(':');
-  const target = base === '' ? request.path : `${base}${path.slice(location.path.length)}`;
-  const address = await process.world.network.resolve(host).then(
-    ([first]) => first!,
-    () => host,
-  );
-  try {
-    const headers = [
-      ['Host', `${host}${port === '80' ? '' : `:${port}`}`],
-      ['Connection', connectionHeader(location.directives, directives)],
-    ] as const;
-    const peer = { address, port: Number(port), capture };
-    const group = upstreams.get(authority) ?? new Upstream([]);
-    const answer = await group.send(process, peer, { method: request.method, path: target, headers });
-    const type = answer.headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? 'text/html';
-    return { status: answer.status, body: answer.body, type };
-  } catch {
-    writeLog(
-      process,
-      'error_log',
-      [location.directives, directives],
-      `${slashDate(process.world.clock.now())} [error] 29#29: *1 connect() failed (111: Connection refused) while connecting to upstream, client: 127.0.0.1, server: ${names[0] ?? ''}, request: "${request.method} ${request.path} ${request.version}", upstream: "${scheme}://${address}:${port}${target}", host: "${request.headers['host'] ?? ''}"\n`,
-    );
-    return errorAnswer(process, 502);
-  }
-}
-
-/** `$uri`, `$hostname`, `$host` and their kind. */
-function expand(text: string, request: HttpRequest, client: string, process: Process): string {
-  const [path = '', query = ''] = request.path.split('?');
-  const values: Record<string, string> = {
-    uri: path,
-    request_uri: request.path,
-    args: query,
-    hostname: process.world.hostname,
-    host: (request.headers['host'] ?? '').split(':')[0]!,
-    http_host: request.headers['host'] ?? '',
-    remote_addr: client,
-    request_method: request.method,
-    scheme: 'http',
-    server_addr: process.world.network.addresses[0] ?? '',
-    nginx_version: process.world.image.env['NGINX_VERSION']!,
-    server_name: 'localhost',
-  };
-  return text
-    .replace(/\\n/g, '\n')
-    .replace(
-      /\$\{?(\w+)\}?/g,
-      (whole, name: string) =>
-        values[name] ?? (name.startsWith('http_') ? (request.headers[name.slice(5).replace(/_/g, '-')] ?? '') : whole),
-    );
-}
-
 function errorAnswer(process: Process, status: number): Answer {
   const title = `${status} ${TITLES[status] ?? ''}`;
   return {
     status,
     type: 'text/html',
+    isBuiltIn: true,
     body: encoder.encode(
       `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>nginx/${process.world.image.env['NGINX_VERSION']}</center>\r\n</body>\r\n</html>\r\n`,
     ),

@@ -11,6 +11,7 @@ import {
   parseConfiguration,
   readConfiguration,
   serversOf,
+  setting,
   type Directive,
   type Server,
 } from './nginx-config.ts';
@@ -25,7 +26,7 @@ import { userChange, workerUserOf, type WorkerUser } from './nginx-user.ts';
 import type { Connection } from '../machinery/streams.ts';
 import { respond } from './nginx-respond.ts';
 import { reportNotSimulated } from '../linux/processes/not-simulated.ts';
-import { ignoredDirectives } from './nginx-directives.ts';
+import { ignoredDirectives, ignoredOptions } from './nginx-directives.ts';
 
 const INDEX = `<!DOCTYPE html>
 <html>
@@ -176,13 +177,7 @@ function loaded(process: Process, prefix: string): Server[] | undefined {
   try {
     const configuration = configurationOf(process);
     checkConfiguration(configuration, process.world.files);
-    const ignored = new Map(ignoredDirectives(configuration).map((directive) => [directive.name, directive]));
-    process.world.appRecord?.forgetSettings();
-    for (const { name, file, line } of ignored.values()) {
-      const remedy = 'It has no effect here. It needs a real cluster.';
-      const message = reportNotSimulated(process, { kind: 'directive', what: `the nginx directive "${name}"`, remedy });
-      process.error(`nginx: [warn] ${file}:${line}: ${message}\n`);
-    }
+    reportIgnored(process, configuration);
     return serversOf(configuration);
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;
@@ -190,6 +185,17 @@ function loaded(process: Process, prefix: string): Server[] | undefined {
     if (prefix !== '') process.error(`${prefix}[${error.level}] ${error.message}\n`);
     return undefined;
   }
+}
+
+function reportIgnored(process: Process, configuration: readonly Directive[]): void {
+  const report = (what: string, place: string, isWhole = true): void => {
+    const remedy = `${isWhole ? 'It' : 'All or part of it'} has no effect here. It needs a real cluster.`;
+    process.error(`nginx: [warn] ${place}: ${reportNotSimulated(process, { kind: 'directive', what, remedy })}\n`);
+  };
+  process.world.appRecord?.forgetSettings();
+  for (const option of ignoredOptions(process.argv)) report(`the nginx option ${option}`, 'command line');
+  for (const [shown, { name, file, line }] of new Map(ignoredDirectives(configuration)))
+    report(`the nginx directive "${shown}"`, `${file}:${line}`, shown === name);
 }
 
 function versionOf({ world }: Process): string {
@@ -273,7 +279,7 @@ class Listeners {
 /** What the entrypoint's scripts run before the master starts its workers. */
 const SCRIPT_PROCESSES = 22;
 
-/** The master's workers, one for each core, and what it says of them. models ngx_master_process_cycle */
+/** The master's workers, and what it says of them. models ngx_master_process_cycle */
 class Workers {
   readonly #master: Process;
   #workers: readonly Process[] = [];
@@ -286,14 +292,17 @@ class Workers {
     return this.#workers.some(({ ended }) => !ended);
   }
 
-  start(user: WorkerUser): void {
+  start(configuration: readonly Directive[]): void {
     this.#master.world.pids.skip(SCRIPT_PROCESSES);
-    this.#spawnAll(user);
+    this.#spawnAll(configuration);
   }
 
-  #spawnAll(user: WorkerUser): void {
+  #spawnAll(configuration: readonly Directive[]): void {
+    const user = workerUserOf(configuration);
+    const wanted = /^[1-9]\d?$/.exec(setting('worker_processes', configuration)?.[0] ?? '1');
+    const length = wanted ? Number(wanted[0]) : this.#master.world.machine.cpus;
     notice(this.#master, 'start worker processes');
-    this.#workers = Array.from({ length: this.#master.world.machine.cpus }, () => this.#spawn(user));
+    this.#workers = Array.from({ length }, () => this.#spawn(user));
   }
 
   #spawn(wanted: WorkerUser): Process {
@@ -330,9 +339,9 @@ class Workers {
   }
 
   /** New ones answer before the old ones go. */
-  replace(user: WorkerUser): void {
+  replace(configuration: readonly Directive[]): void {
     const old = this.#workers;
-    this.#spawnAll(user);
+    this.#spawnAll(configuration);
     void this.#end(old, true).catch(() => {});
   }
 
@@ -417,8 +426,7 @@ async function nginxServer(process: Process): Promise<number> {
       'warn',
       `the "user" directive makes sense only if the master process runs with super-user privileges, ignored in ${user.file}:${user.line}`,
     );
-  const workerUser = (): WorkerUser => workerUserOf(configurationOf(process));
-  const noPaths = prepareFiles(process, configuration, workerUser());
+  const noPaths = prepareFiles(process, configuration, workerUserOf(configuration));
   if (noPaths !== undefined) return (complain(process, 'emerg', noPaths), 1);
   const workers = new Workers(process);
   const listeners = new Listeners(process, servers, () => workers.areRunning);
@@ -438,7 +446,7 @@ async function nginxServer(process: Process): Promise<number> {
     'getrlimit(RLIMIT_NOFILE): 1048576:1048576',
   ])
     notice(process, text);
-  workers.start(workerUser());
+  workers.start(configuration);
   const quit = (signal: string, number: number): void => {
     notice(process, `signal ${number} (${signal}) received, ${signal === 'SIGQUIT' ? 'shutting down' : 'exiting'}`);
     listeners.close();
@@ -460,7 +468,7 @@ async function nginxServer(process: Process): Promise<number> {
     if (!next) return;
     listeners.update(next);
     notice(process, 'using the "epoll" event method');
-    workers.replace(workerUser());
+    workers.replace(configurationOf(process));
   });
   await process.exited;
   listeners.close();
