@@ -5,6 +5,7 @@ import type { Explanations } from '../explain/explanations.ts';
 import { followRequest } from '../explain/request/follow.ts';
 import { findEntry } from '../explain/traffic/entry.ts';
 import { LatestRequest } from '../explain/traffic/latest-request.ts';
+import { SeenFailures } from '../explain/traffic/seen-failures.ts';
 import { SentRequests } from '../explain/traffic/sent-requests.ts';
 import { mapTraffic } from '../explain/traffic/traffic-map.ts';
 import { objectOf, podOf, whyOver } from '../explain/why/testing.ts';
@@ -43,9 +44,10 @@ function kindCluster() {
   const sources = { cluster: context.cluster, why, journeys, visitors: { state: 'unavailable' } } as Explanations;
   const explanations = Object.assign(sources, {
     latestRequest: new LatestRequest(sources),
+    seenFailures: new SeenFailures(sources),
     sentRequests: new SentRequests(context.cluster),
   });
-  opened = [explanations.latestRequest, explanations.sentRequests];
+  opened = [explanations.latestRequest, explanations.seenFailures, explanations.sentRequests];
   const linesOf = (request: Pick<Visit, 'path' | 'failure'> | undefined): string[] => {
     const cluster = clusterOf(1, [pod]);
     const traffic = { ...trafficTo(cluster), map: mapTraffic(findEntry({ to, from }, context), context).map };

@@ -5,7 +5,6 @@ import type { Pod, Service } from '../contracts/k8s/index.ts';
 import { toneOf } from '../shared/diagnosis-tone.ts';
 import {
   DELIVERY,
-  denyAll,
   deployment,
   ingress,
   manifest,
@@ -65,13 +64,35 @@ const CASES: Record<string, Manifest[]> = {
   'by-visitors': BROKEN_SHOP,
   'by-forward': BROKEN_SHOP,
   'by-route': [...BROKEN_SHOP, routeOf('by-route', '/')],
+  'by-gateway': [
+    ...BROKEN_SHOP,
+    manifest('Gateway', 'door', {
+      spec: { gatewayClassName: 'orrery', listeners: [{ name: 'http', port: 80, protocol: 'HTTP' }] },
+    }),
+    manifest('HTTPRoute', 'web', {
+      spec: {
+        parentRefs: [{ name: 'door' }],
+        hostnames: ['by-gateway.example'],
+        rules: [{ backendRefs: [{ name: 'web', port: 80 }] }],
+      },
+    }),
+  ],
+  'by-pod-ip': BROKEN_SHOP,
+  'page-comes': [
+    manifest('ConfigMap', 'site', { data: { 'home.html': 'hi' } }),
+    deployment(
+      { volumeMounts: [{ name: 'v', mountPath: '/usr/share/nginx/html' }] },
+      { volumes: [{ name: 'v', configMap: { name: 'site' } }] },
+    ),
+    service(),
+  ],
   'other-page': BROKEN_SHOP,
   replaced: BROKEN_SHOP,
   'of-visitors': BROKEN_SHOP,
   rewound: BROKEN_SHOP,
   'db-comes': [...shop(), DB_SERVICE],
   'name-comes': shop(),
-  'only-check': [deployment(), service(), denyAll('Ingress'), admitting('friend'), podNamed('friend', IDLE)],
+  'only-check': GUARDED,
   'check-needs-db': shop(),
   mistakes: [
     deployment(
@@ -110,11 +131,11 @@ async function skipping<T>(request: Promise<T>): Promise<T> {
   return result;
 }
 const request = (line: string): Promise<string> => skipping(lab.run(`http ${line}`));
-const check = (url: string): Promise<number | undefined> =>
+const check = (url: string, pod?: string): Promise<number | undefined> =>
   skipping(
     lab.cluster
       .capability('inside')
-      .get(url, { silent: true })
+      .get(url, { silent: true, pod })
       .then(({ code }) => code)
       .catch(() => undefined),
   );
@@ -180,13 +201,32 @@ it.each([
   for (const target of ['service/web', 'deploy/web']) await said(namespace, target).toMatch(FORGOTTEN);
 });
 
-it('ends at an Ingress and behind it when a check succeeds through it', async () => {
-  await failOrders('by-route', 'by-route.example');
-  await said('by-route', 'ingress/web').toMatch(/^warning: .*to Ingress web for \/cgi-bin\/orders failed/);
-  await runIn('by-route', 'web', 'rm /tmp/broken');
-  expect(await request('by-route.example/cgi-bin/orders')).toContain('HTTP 200');
-  for (const target of ['ingress/web', 'service/web', 'deploy/web']) await said('by-route', target).toMatch(FORGOTTEN);
+it.each([
+  ['by-route', 'ingress/web'],
+  ['by-gateway', 'httproute/web'],
+])('ends at a route and behind it when a request succeeds through it: %s', async (namespace, route) => {
+  await failOrders(namespace, `${namespace}.example`);
+  await said(namespace, route).toMatch(/^warning: .* web for \/cgi-bin\/orders failed/);
+  await runIn(namespace, 'web', 'rm /tmp/broken');
+  expect(await request(`${namespace}.example/cgi-bin/orders`)).toContain('HTTP 200');
+  for (const target of [route, 'service/web', 'deploy/web']) await said(namespace, target).toMatch(FORGOTTEN);
 });
+
+it('ends for a request to a Pod’s address when the same page works through the Service', async () => {
+  await failOrders('by-pod-ip', (await podOf('by-pod-ip', 'web')).status!.podIP);
+  await said('by-pod-ip', 'deploy/web').toMatch(/^warning: .*latest request/);
+  await runIn('by-pod-ip', 'web', 'rm /tmp/broken');
+  expect(await check('http://web.by-pod-ip/cgi-bin/orders')).toBe(200);
+  await said('by-pod-ip', 'deploy/web').toMatch(FORGOTTEN);
+});
+
+it('is past once the cause that its log line named is gone', async () => {
+  for (let turn = 0; turn < 3; turn++) expect(await request('web.page-comes')).toContain('HTTP 403');
+  await said('page-comes').toMatch(/^bad: .*index\.html/);
+  await lab.apply('page-comes', manifest('ConfigMap', 'site', { data: { 'index.html': 'hi' } }));
+  await lab.advance(90);
+  for (const target of ['service/web', 'deploy/web']) await said('page-comes', target).toMatch(PAST);
+}, 60_000);
 
 it('outlasts the success of another page, and its log lines outlast the wait', async () => {
   await failOrders('other-page');
@@ -253,7 +293,7 @@ it('says nothing against a Service for the mistakes of its client', async () => 
 });
 
 it('colours nothing for the request of a check, except for what the app then fails to do', async () => {
-  expect(await check('http://web.only-check')).toBeUndefined();
+  expect(await check('http://web.only-check', 'only-check/stranger')).toBeUndefined();
   await said('only-check').toMatch(FORGOTTEN);
   expect(await check('http://web.check-needs-db/cgi-bin/orders')).toBe(503);
   await said('check-needs-db', 'deploy/web').toMatch(/^(warning|bad): (?!.*latest request).*\bdb\b/);
