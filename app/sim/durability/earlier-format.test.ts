@@ -1,5 +1,6 @@
 // Each sample is an exported cluster with two Deployments, `postgres` and `mysql`, whose table `kept` has one row.
 // In format 3, plain postgres has its volume where version 17 keeps its data, and mysql has dropped all capabilities.
+// Format 6 also has a Pod `redis`, whose keys are only in its memory.
 // Never regenerate these files.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -36,9 +37,9 @@ function unpack(format: number): { folder: string; file: string } {
   return { folder, file };
 }
 
-async function query(cluster: SimCluster): Promise<string[]> {
+async function query(cluster: SimCluster, queries: Record<string, string> = QUERIES): Promise<string[]> {
   const answers: string[] = [];
-  for (const [name, script] of Object.entries(QUERIES)) {
+  for (const [name, script] of Object.entries(queries)) {
     const all = cluster.apiServer.cache.list<Stored<Pod>>('pods', 'default');
     const { spec, status } = all.find(({ metadata }) => metadata.name.startsWith(name))!;
     const { engine } = cluster.nodes.find(({ config }) => config.name === spec!.nodeName)!;
@@ -91,6 +92,16 @@ it('keeps the databases of format 3 usable, says so once, and still knows their 
 it.each([4, 5, FORMAT])('opens the sample of format %i, which gets no old rule', async (format) => {
   const { folder } = unpack(format);
   expect(await visit(folder)).toEqual({ answers: [`18\nformat ${format}\n`, `format ${format}\n`], notices: [] });
+});
+
+it("opens the memory of format 6's Redis", async () => {
+  const { image } = readImage(unpack(6).file);
+  const timeline = new Timeline({ startAt: 0, past: { base: image, entries: [] } });
+  const cluster = await SimCluster.create({ workers: 1, seed: 1, speed: 1, paused: true, timeline, startAt: image.at });
+  await cluster.clock.advance(5_000);
+  const redis = 'redis-cli get kept; redis-cli lrange list 0 -1; redis-cli hget hash a';
+  const answers = await query(cluster, { redis }).finally(() => cluster.close());
+  expect(answers).toEqual(['format 6\na\nb\n1\n']);
 });
 
 it('keeps the origin of a snapshot that is saved again, also for own images, until the cluster is reset', async () => {

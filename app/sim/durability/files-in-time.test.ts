@@ -1,4 +1,4 @@
-// A whole cluster against a plain model of its files.
+// A whole cluster against a plain model of its files, and of what Redis holds in memory.
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -6,14 +6,18 @@ import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { RealClock, SeededRandom } from '../../base/clock/index.ts';
 import type { Pod, Stored } from '../../contracts/k8s/index.ts';
+import { typeOnNode } from '../addons/control-plane/testing.ts';
 import { SimCluster } from '../assembly/sim-cluster.ts';
 import { openDataFolder, type DataFolder } from './data-folder.ts';
+import { marksIn, momentsOfRevision } from './history.ts';
 
 const START = Date.UTC(2026, 0, 1);
 const OPTIONS = { workers: 1, seed: 1, speed: 1, paused: true, addons: ['all'], cloud: true, storage: true };
 const ON_NODE = '/opt';
 /** The node itself, the container's own layer, an emptyDir, a local-path claim and a cloud disk. */
 const FOLDERS = [ON_NODE, '/tmp', '/scratch', '/local', '/cloud'];
+/** In place of a folder: the container of a Redis that writes no file. */
+const IN_REDIS = 'redis';
 const NAMES = ['a', 'b', 'c'];
 const CLAIMS = { local: 'standard', cloud: 'cloud-disk' };
 
@@ -47,10 +51,27 @@ class Rig {
     await this.open();
   }
 
-  async goBack(revision: number): Promise<void> {
+  goBack(revision: number): Promise<() => Promise<void>> {
+    return this.goBackToEntry(this.data.timeline.atRevision(revision)!);
+  }
+
+  /** @returns what undoes it */
+  async goBackToEntry(seq: number): Promise<() => Promise<void>> {
+    const { timeline } = this.data;
     await this.cluster.close();
-    this.data.timeline.goBackTo(this.data.timeline.atRevision(revision)!);
+    const [image, past] = [timeline.imageAt(), timeline.past];
+    timeline.goBackTo(seq);
     await this.#start();
+    return async () => {
+      await this.cluster.close();
+      timeline.startFrom(image, past);
+      await this.#start();
+    };
+  }
+
+  async redis(words: string, listedAs?: string): Promise<string> {
+    const script = `redis-cli ${words}`;
+    return (await this.run(IN_REDIS, script, 50, listedAs)).trim();
   }
 
   async create(resource: string, name: string, spec?: object): Promise<void> {
@@ -58,17 +79,18 @@ class Rig {
     await this.cluster.adminTransport().send({ method: 'POST', ...request });
   }
 
-  async run(folder: string, script: string, milliseconds = 50): Promise<string> {
+  async run(folder: string, script: string, milliseconds = 50, listedAs?: string): Promise<string> {
     const { cluster } = this;
     const node = cluster.nodes[1]!;
     const { status } = cluster.apiServer.cache.get('pods', 'default', 'box') as Stored<Pod>;
-    const id = status!.containerStatuses![0]!.containerID!.replace('containerd://', '');
+    const id = status!.containerStatuses![folder === IN_REDIS ? 1 : 0]!.containerID!.replace('containerd://', '');
     const options = { command: ['sh', '-c', `exec 2>&1; ${script}`], stdin: false, tty: false };
-    cluster.commands.begin();
+    const command = cluster.commands.begin(listedAs);
     const session = folder === ON_NODE ? node.machine.shell(options) : await node.engine.exec(id, options, []);
     let output: string | undefined;
     void text(session.stdout).then((all) => (output = all));
     while (output === undefined) await cluster.clock.advance(milliseconds);
+    command.end();
     return output;
   }
 
@@ -114,7 +136,8 @@ beforeEach(async () => {
   ];
   const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/${name}` }));
   const container = { name: 'main', image: 'busybox:1.36', command: ['sleep', '1d'], volumeMounts };
-  await rig.create('pods', 'box', { containers: [container], volumes });
+  const redis = { name: 'redis', image: 'redis:7', args: ['--save', ''] };
+  await rig.create('pods', 'box', { containers: [container, redis], volumes });
   await rig.cluster.clock.advance(40_000);
 });
 
@@ -176,6 +199,79 @@ it.each([1, 2])('finds the files of the model after writes, skips, rewinds and k
     }
     await rig.expectFiles(model);
   }
+});
+
+const ETCD_KEYS = '--cacert ca.crt --cert server.crt --key server.key';
+const EVENTS = ['quit', 'kill', 'back', 'undo', 'restore etcd', 'back', 'kill', 'back'] as const;
+
+it('leads each line of the history to its files and keys, through restores of etcd, undoing, quitting and kills', async () => {
+  const random = new SeededRandom(1);
+  let model = { files: new Map() as Model, list: [] as string[] };
+  const models = new Map<string, typeof model>();
+  await typeOnNode(rig.cluster, `cd /etc/kubernetes/pki/etcd; etcdctl ${ETCD_KEYS} snapshot save /opt/backup.db`);
+  const lines = () => {
+    rig.data.timeline.saveFiles();
+    return marksIn(rig.data.timeline.past);
+  };
+
+  async function change(what: string): Promise<void> {
+    if (random.int(2) === 0) {
+      expect(await rig.redis(`rpush list ${what}`, what)).toBe(String(model.list.push(what)));
+    } else {
+      const folder = FOLDERS[random.int(FOLDERS.length)]!;
+      expect(await rig.run(folder, changeFile(model.files, folder, random), 50, what)).toBe('');
+    }
+    models.set(what, structuredClone(model));
+    expect(lines().at(-1)?.what).toBe(what);
+  }
+
+  /** To one of the last lines, which after a restore lie on both sides of it. */
+  async function goToLine(): Promise<() => Promise<void>> {
+    const { name, revision, what } = lines().at(-6 - random.int(3))!;
+    const moments = momentsOfRevision(rig.data.timeline.past, revision);
+    const undo = await rig.goBackToEntry(moments.find((moment) => moment.name === name)!.entry);
+    model = structuredClone(models.get(what)!);
+    return undo;
+  }
+
+  for (const [round, event] of EVENTS.entries()) {
+    for (let step = 0; step < 5; step++) await change(`change-${round}-${step}`);
+    const before = { lines: lines(), model };
+    if (event === 'quit') await rig.close().then(() => rig.open());
+    else if (event === 'kill') await rig.kill();
+    else if (event === 'back') await goToLine();
+    else if (event === 'undo') {
+      const undo = await goToLine();
+      await undo();
+      model = before.model;
+    } else {
+      const restore = 'etcdutl --data-dir /var/lib/restored snapshot restore /opt/backup.db';
+      const { revision } = rig.data.timeline.last;
+      await typeOnNode(
+        rig.cluster,
+        `${restore}; sed -i 's#path: /var/lib/etcd$#path: /var/lib/restored#' /etc/kubernetes/manifests/etcd.yaml`,
+      );
+      await rig.cluster.clock.advance(60_000);
+      expect(momentsOfRevision(rig.data.timeline.past, revision).at(-1)).toMatchObject({ occurrence: 2 });
+    }
+    if (event !== 'back') expect(lines().map(({ what }) => what)).toEqual(before.lines.map(({ what }) => what));
+    await rig.expectFiles(model.files);
+    expect(await rig.redis('lrange list 0 -1')).toBe(model.list.join('\n'));
+  }
+});
+
+it("ends Redis's memory with a restart of its container, and with a power cut", async () => {
+  await rig.redis('set apples 3');
+  await rig.redis('shutdown');
+  await rig.cluster.clock.advance(20_000);
+  expect(await rig.redis('dbsize')).toBe('0');
+  await rig.redis('set apples 3');
+  rig.cluster.machines.setPower('worker-1', false);
+  await rig.kill();
+  rig.cluster.machines.setPower('worker-1', true);
+  await rig.cluster.clock.advance(60_000);
+  expect(await rig.redis('dbsize')).toBe('0');
+  expect(rig.data.timeline.list('/sim/worker-1/memory/').length).toBeLessThanOrEqual(1);
 });
 
 it('keeps moved, removed and installed programs, /etc/hosts and the history beside a large file', async () => {

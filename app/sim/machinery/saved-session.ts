@@ -1,3 +1,4 @@
+import { logDefect } from '../../shared/defect.ts';
 import { BytePipe, copyTo, type ByteSink, type ByteSource, type ProcessSession } from './streams.ts';
 
 const NOT_SAVED = "Orrery: the cluster cannot be saved to this computer's disk, so changes to its files may be lost.";
@@ -18,6 +19,16 @@ export interface SavedCommand {
   whenSafe(): Promise<void>;
 }
 
+/** Holds back what a program says until what it has changed is on the computer's disk, or cannot be saved. */
+export async function* readWhenSaved(output: BytePipe, command: Pick<SavedCommand, 'whenSafe'>): ByteSource {
+  for await (const chunk of output) {
+    // One flush covers all that has been said so far.
+    const rest = output.takeBuffered();
+    await command.whenSafe().catch(logDefect);
+    yield* [chunk, ...rest];
+  }
+}
+
 /**
  * A session that tells of a command's end only when its files are on the computer's disk. That is its exit code, and on a
  * terminal any output, because the next prompt says the same.
@@ -33,15 +44,10 @@ export function endingWhenSaved(session: ProcessSession, command: SavedCommand):
     .finally(() => command.end())
     .then(async ({ exitCode }) => ({ exitCode, isSaved: await save() }));
 
-  async function* onTerminal(source: ByteSource): ByteSource {
+  function onTerminal(source: ByteSource): ByteSource {
     const printed = new BytePipe();
     void copyTo(printed, source);
-    for await (const chunk of printed) {
-      // One flush covers all that has been printed so far.
-      const rest = printed.takeBuffered();
-      await save();
-      yield* [chunk, ...rest];
-    }
+    return readWhenSaved(printed, command);
   }
 
   async function* withTrouble(source: ByteSource, lineEnd: string): ByteSource {

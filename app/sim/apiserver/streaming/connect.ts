@@ -9,8 +9,8 @@ import type { RequestContext } from '../interfaces.ts';
 import type { Registry } from '../registry/registry.ts';
 import { callKubelet } from './call-kubelet.ts';
 import { containerOf } from './log.ts';
-import { servePortForward } from './port-forward.ts';
-import { endingWhenSaved } from '../../machinery/saved-session.ts';
+import { servePortForward, type DialPort } from './port-forward.ts';
+import { endingWhenSaved, readWhenSaved } from '../../machinery/saved-session.ts';
 import { serveRemoteCommand } from './remote-command.ts';
 
 /**
@@ -31,11 +31,20 @@ export async function connectPod(
   if (info.subresource === 'portforward') {
     const kubelet = await kubeletOf(pod, `/portForward/${info.namespace}/${info.name}`, context, options, isUpgrade);
     const ports = (query['ports'] ?? '').split(',').filter(Boolean).map(Number);
+    const dial: DialPort = async (port) => {
+      const connection = await kubelet.portForward(target, port);
+      const saved = options.commands?.begin();
+      if (!saved) return connection;
+      return {
+        input: readWhenSaved(connection.input, saved),
+        output: connection.output,
+        close: () => connection.close(),
+      };
+    };
     return {
       type: 'connect',
       code: 101,
-      connect: async (upgrade) =>
-        servePortForward(upgrade, ports, (port) => kubelet.portForward(target, port), options.clock),
+      connect: async (upgrade) => servePortForward(upgrade, ports, dial, options.clock),
     };
   }
   const phase = pod.status?.phase;

@@ -1,7 +1,7 @@
 import { createWebSocketStream } from 'ws';
 import type { Clock } from '../../../base/clock/index.ts';
 import { newBadRequest } from '../../machinery/errors.ts';
-import type { Connection } from '../../machinery/streams.ts';
+import type { ByteSource, Connection } from '../../machinery/streams.ts';
 import { copyIn, copyOut } from './transfer.ts';
 import { SpdySession, type SpdyStream } from './spdy/session.ts';
 import { switchToSpdy } from './remote-command.ts';
@@ -13,7 +13,7 @@ const OLD_PROTOCOLS = ['v4.channel.k8s.io', 'v4.base64.channel.k8s.io'];
 const FIRST_BYTES_PATIENCE_MS = 250;
 
 /** Connects to a port in the Pod; throws an error whose message the caller sees. */
-export type DialPort = (port: number) => Promise<Connection>;
+export type DialPort = (port: number) => Promise<Pick<Connection, 'output' | 'close'> & { readonly input: ByteSource }>;
 
 /**
  * Carries TCP connections of the caller's machine into a Pod: SPDY, SPDY within a WebSocket, or the old WebSocket channels.
