@@ -1,9 +1,10 @@
 import type { ObjectRef } from '../contracts/explain/object-ref.ts';
+import { shellQuote } from './shell-quote.ts';
 
 /** One word of a shell command. RBAC names can hold any character, and commands are typed into a terminal. */
 export function shellWord(text: string): string {
   if (/^[\w@%+=:,./-]+$/.test(text)) return text;
-  return `'${text.replace(/\p{Cc}/gu, '?').replaceAll("'", `'\\''`)}'`;
+  return shellQuote(text.replace(/\p{Cc}/gu, '?'));
 }
 
 /** Always explicit, because the learner may have changed the context's default namespace. */

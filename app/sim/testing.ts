@@ -1,5 +1,6 @@
 import { afterEach, beforeEach } from 'vitest';
 import type { Pod, Stored } from '../contracts/k8s/index.ts';
+import { shellQuote } from '../shared/shell-quote.ts';
 import { typeOnNode } from './addons/control-plane/testing.ts';
 import { ApiClient } from './client/api-client.ts';
 import { events, pods } from './client/resource-types.ts';
@@ -83,8 +84,7 @@ export class ClusterBench {
 
   /** What a script prints, on both outputs, in the first running container of that name on a worker. */
   async exec(container: string, script: string, seconds = 1): Promise<string> {
-    const quoted = `'${script.replaceAll("'", "'\\''")}'`;
-    const line = `id=$(crictl ps --name '^${container}$' -q | head -1); [ -z "$id" ] || crictl exec $id sh -c ${quoted}`;
+    const line = `id=$(crictl ps --name '^${container}$' -q | head -1); [ -z "$id" ] || crictl exec $id sh -c ${shellQuote(script)}`;
     let output = '';
     for (let node = 1; node < this.cluster.nodes.length; node++)
       output += await typeOnNode(this.cluster, line, node, seconds * 1_000);

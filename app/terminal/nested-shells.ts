@@ -3,11 +3,12 @@
 // A nested shell can load the guard from its environment, but a start-up file or a configuration can replace that
 // variable. So wherever Orrery sees a shell being started, it starts it as it starts a terminal's own.
 import path from 'node:path';
+import { shellQuote } from '../shared/shell-quote.ts';
 import { shellArguments, type TerminalFolders } from './environment.ts';
 import { BASH_HOOK } from './integration/guarded.ts';
 import { RESTORE_HOOKS } from './integration/posix.ts';
 import { installedMultiplexers, type Multiplexer } from './multiplexers.ts';
-import { quote, RESTORE_VARIABLES, script } from './sh-script.ts';
+import { RESTORE_VARIABLES, script } from './sh-script.ts';
 import { canExecute, unixFolders, type Shell, type ShellSearch } from './shell.ts';
 
 export interface NestingPrograms {
@@ -32,7 +33,7 @@ const ONLY_A_PROMPT = `'' | -i | -l | -il | -li | --login | '-i -l' | '-l -i' | 
 /** `orrery-shell FILE [ARGUMENT…]` runs a shell, with the guard if it is interactive. */
 function startShell(folders: TerminalFolders, platform: string): string {
   const launches = GUARDED_SHELLS.map(
-    (name) => `  ${name}) set -- ${shellArguments(name, folders, platform).map(quote).join(' ')} ;;`,
+    (name) => `  ${name}) set -- ${shellArguments(name, folders, platform).map(shellQuote).join(' ')} ;;`,
   );
   return `file=$1
 shift
@@ -42,7 +43,7 @@ case "$*" in ${ONLY_A_PROMPT}) ;; *)
   case "\${file##*/} $1$2" in 'bash -ic'* | 'bash -ci'* | 'bash -lic'* | 'bash -ilc'* | 'bash -i-c')
     [ "$1" != -i ] || shift
     shift
-    set -- ${shellArguments('bash', folders, platform).map(quote).join(' ')} -c "$@"
+    set -- ${shellArguments('bash', folders, platform).map(shellQuote).join(' ')} -c "$@"
   esac
   exec "$file" "$@"
 esac
@@ -133,7 +134,7 @@ const sudoWrapper = (file: string): string => `without_sudo() {
   case "$*" in *--kubeconfig*) return ;; esac
   tool=\${1##*/}
   case $tool in kubectl | k | helm) shift ;; *) return ;; esac
-  echo ${quote(SUDO_NOTICE)} >&2
+  echo ${shellQuote(SUDO_NOTICE)} >&2
   exec "\${0%/*}/$tool" "$@"
 }
 without_sudo "$@"
@@ -146,7 +147,7 @@ export function nestedShellFiles(
   { shells, multiplexers, bashFiles, sudo }: NestingPrograms,
 ): Record<string, string> {
   const throughGuard = (file: string): string =>
-    `${quote(path.posix.join(folders.data, 'shell/bin/orrery-shell'))} ${quote(file)} "$@"`;
+    `${shellQuote(path.posix.join(folders.data, 'shell/bin/orrery-shell'))} ${shellQuote(file)} "$@"`;
   const files: Record<string, string> = {
     'bin/orrery-shell': script(startShell(folders, platform)),
     'bin/orrery-pane': script(PANE_SHELL),
@@ -165,10 +166,10 @@ export function nestedShellFiles(
       [
         // A start-up file may choose a folder of its own just before it starts one.
         `export ${variable}="$ORRERY_KEEP_${variable}"`,
-        BEFORE_MULTIPLEXER[name](quote(file)),
-        `exec ${quote(file)} "$@"`,
+        BEFORE_MULTIPLEXER[name](shellQuote(file)),
+        `exec ${shellQuote(file)} "$@"`,
       ].join('\n'),
     );
-  if (sudo) files['bin/sudo'] = script(sudoWrapper(quote(sudo)));
+  if (sudo) files['bin/sudo'] = script(sudoWrapper(shellQuote(sudo)));
   return files;
 }

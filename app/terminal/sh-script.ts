@@ -1,7 +1,6 @@
 // Pieces of the sh scripts that stand in front of programs on the terminal's PATH.
 import { GUARDED_VARIABLES } from './integration/guarded.ts';
 
-export const quote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 export const script = (body: string): string => `#!/bin/sh\n${body}\n`;
 
 /** Gives each guarded variable its wanted value. */

@@ -1,6 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { missingProgram } from '../base/real-programs/protocol.ts';
+import { shellQuote } from '../shared/shell-quote.ts';
 import { toolPath, type TerminalFolders } from './environment.ts';
 import { bashStartup, nestedBashStartup } from './integration/bash.ts';
 import { FISH_STARTUP, NESTED_FISH_STARTUP } from './integration/fish.ts';
@@ -9,7 +10,7 @@ import { POWERSHELL_CONSTRAINED_STARTUP } from './integration/powershell-constra
 import { POWERSHELL_STARTUP } from './integration/powershell.ts';
 import { ZSH_STARTUP } from './integration/zsh.ts';
 import { nestedShellFiles, type NestingPrograms } from './nested-shells.ts';
-import { quote, script } from './sh-script.ts';
+import { script } from './sh-script.ts';
 import type { Shell } from './shell.ts';
 import { toolWrapper } from './tool-wrapper.ts';
 
@@ -74,7 +75,7 @@ export function shellFiles(
   shells: readonly Shell[],
   others: Omit<NestingPrograms, 'shells'> = { multiplexers: [], bashFiles: [] },
 ): Record<string, string> {
-  const program = (file: string): string => quote(platform === 'win32' ? file.replaceAll('\\', '/') : file);
+  const program = (file: string): string => shellQuote(platform === 'win32' ? file.replaceAll('\\', '/') : file);
   const wrapper = (tool: 'kubectl' | 'helm'): string => toolWrapper(tool, program(toolPath(folders, tool, platform)));
   const files: Record<string, string> = {
     bashrc: bashStartup(platform),

@@ -1,6 +1,7 @@
 // The script through which kubectl, k and helm start. It sees a command's real arguments and environment.
 import { missingProgram } from '../base/real-programs/protocol.ts';
-import { quote, RESTORE_VARIABLES, script } from './sh-script.ts';
+import { shellQuote } from '../shared/shell-quote.ts';
+import { RESTORE_VARIABLES, script } from './sh-script.ts';
 
 const GUARD = `if [ -z "$KUBECONFIG$ORRERY_KEEP_KUBECONFIG" ]; then
   echo "\${0##*/}: this shell has lost the variables of Orrery's terminal, so the cluster is unknown. Leave it with exit." >&2
@@ -45,7 +46,7 @@ const report = (tool: string): string => `[ -d "$ORRERY_REPORTS" ] && [ "$1" != 
 export function toolWrapper(tool: 'kubectl' | 'helm', file: string): string {
   return script(`${GUARD}
 ${WITHOUT_LC_ALL}
-[ -e ${file} ] || { echo ${quote(missingProgram(tool))} >&2; exit 1; }
+[ -e ${file} ] || { echo ${shellQuote(missingProgram(tool))} >&2; exit 1; }
 ${report(tool)}
 exec ${file} "$@"`);
 }

@@ -4,9 +4,9 @@ import { createInterface } from 'node:readline';
 import { isPortablePath } from '../../base/real-programs/protocol.ts';
 import { parseScpArguments } from '../../base/ssh/scp-arguments.ts';
 import { scpCopy, type ScpMachine } from '../../base/ssh/scp-copy.ts';
+import { shellQuote } from '../../shared/shell-quote.ts';
 import { isNodeName } from './ssh.ts';
 
-const quote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 /** Ctrl+D */
 const END_OF_INPUT = '\u0004';
 
@@ -56,24 +56,24 @@ function nodeMachine(address: string, node: string): ScpMachine {
   return {
     async kindOf(path) {
       const kind = (
-        await run(`if [ -d ${quote(path)} ]; then echo d; elif [ -f ${quote(path)} ]; then echo f; fi`)
+        await run(`if [ -d ${shellQuote(path)} ]; then echo d; elif [ -f ${shellQuote(path)} ]; then echo f; fi`)
       ).trim();
       return ({ d: 'directory', f: 'file' } as const)[kind];
     },
     async list(directory) {
-      const names = (await run(`ls -A -- ${quote(directory)} | cat`)).split('\n').filter(Boolean);
+      const names = (await run(`ls -A -- ${shellQuote(directory)} | cat`)).split('\n').filter(Boolean);
       const unsafe = names.find((name) => name.includes('/') || !isPortablePath(`/${name}`));
       if (unsafe !== undefined) throw new Error(`${directory}/${unsafe}: this name cannot be copied`);
       return names;
     },
-    read: async (path) => Buffer.from(await run(`base64 < ${quote(path)}`), 'base64'),
+    read: async (path) => Buffer.from(await run(`base64 < ${shellQuote(path)}`), 'base64'),
     async write(path, bytes) {
       const lines = Buffer.from(bytes)
         .toString('base64')
         .replaceAll(/.{1,1024}/g, '$&\n');
-      await run(`base64 -d > ${quote(path)}`, lines + END_OF_INPUT);
+      await run(`base64 -d > ${shellQuote(path)}`, lines + END_OF_INPUT);
     },
-    makeDirectory: async (path) => void (await run(`mkdir -- ${quote(path)}`)),
+    makeDirectory: async (path) => void (await run(`mkdir -- ${shellQuote(path)}`)),
   };
 }
 

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { LOCAL, type OtherWay, type SolutionLine, type SolutionPart, type Step } from '../../contracts/lab/index.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
-import { shellQuote } from '../../grading/checks/on-node.ts';
+import { shellQuote } from '../../shared/shell-quote.ts';
 
 /** Runs one command in a shell whose kubectl reaches the chapter's cluster. Resolves to the exit code. */
 export type RunLine = (line: string, cwd?: string) => Promise<number>;

@@ -5,9 +5,9 @@ import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { IPty, spawn as spawnPty } from '@lydell/node-pty';
 import { OrreryError } from '../../base/errors/index.ts';
-import { shellQuote } from '../../grading/checks/on-node.ts';
 import { guardPipes } from '../../terminal/conpty-pipes.ts';
 import { findShell } from '../../terminal/shell.ts';
+import { shellQuote } from '../../shared/shell-quote.ts';
 
 export interface ShellTools {
   /** The folder with kubectl and helm. */

@@ -1,10 +1,10 @@
 import type { Deployment, Pod, Probe } from '../../contracts/k8s/index.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
+import { shellQuote } from '../../shared/shell-quote.ts';
 import type { CheckContext, CheckResult, CheckType } from './check.ts';
 import { isRolledOut } from './deployments.ts';
 import { inPod } from './in-pod.ts';
 import { listObjects } from './objects.ts';
-import { shellQuote } from './on-node.ts';
 import { targetPods } from './target-pods.ts';
 
 type Spec = CheckSpecs['hang'];

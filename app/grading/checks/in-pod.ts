@@ -1,8 +1,9 @@
 import { commandFinding } from '../findings/command-finding.ts';
 import { refOf } from '../sightings/object-sightings.ts';
 import { code } from '../sightings/sighting.ts';
+import { shellQuote } from '../../shared/shell-quote.ts';
 import type { CheckType } from './check.ts';
-import { runOnNode, shellQuote } from './on-node.ts';
+import { runOnNode } from './on-node.ts';
 import { targetContainer, targetPods } from './target-pods.ts';
 
 /** A command exits with 0 in each of the Pods. */

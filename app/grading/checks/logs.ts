@@ -1,7 +1,7 @@
 import { show } from '../findings/values.ts';
+import { shellQuote } from '../../shared/shell-quote.ts';
 import type { CheckType } from './check.ts';
 import { inPod } from './in-pod.ts';
-import { shellQuote } from './on-node.ts';
 import { targetContainer, targetPods } from './target-pods.ts';
 
 const TAIL_LINES = 500;

@@ -2,13 +2,12 @@ import { unlessAborted } from '../../base/lifecycle/index.ts';
 import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { commandFinding } from '../findings/command-finding.ts';
 import { misplacedResult } from '../findings/misplaced-file.ts';
+import { shellQuote } from '../../shared/shell-quote.ts';
 import type { CheckContext, CheckType } from './check.ts';
 import { hasLoadedItsFiles } from './loaded.ts';
 
 const TIMEOUT_MS = 20_000;
 const KEPT_OUTPUT = 2_000;
-
-export const shellQuote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 
 /** Runs a chapter's command in the simulated shell of a node. @throws on any other cluster, whose nodes are real */
 export async function runOnNode(

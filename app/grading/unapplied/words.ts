@@ -1,8 +1,8 @@
 // What the learner is told about a file that is not applied.
 import { posix } from 'node:path';
 import { isKustomizationName } from '../../base/real-programs/kustomization.ts';
-import { shellQuote } from '../checks/on-node.ts';
 import { code } from '../manifests/words.ts';
+import { shellQuote } from '../../shared/shell-quote.ts';
 import type { Sending } from './file-uses.ts';
 import type { WrittenFile } from './written-files.ts';
 

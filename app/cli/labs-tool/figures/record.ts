@@ -6,7 +6,7 @@ import type { Issue } from '../../../course/loader/front-matter.ts';
 import { shapeFor } from '../../../course/place.ts';
 import type { ShellTools } from '../../../course/solution-shell/script-shell.ts';
 import { milliseconds } from '../../../grading/checks/duration.ts';
-import { shellQuote } from '../../../grading/checks/on-node.ts';
+import { shellQuote } from '../../../shared/shell-quote.ts';
 import { FigureShell } from './figure-shell.ts';
 import { HeldCluster } from './held-cluster.ts';
 import { observeNode } from './node-observation.ts';
