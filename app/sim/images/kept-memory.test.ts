@@ -49,3 +49,22 @@ it.each(PROGRAMS)(
     ]);
   },
 );
+
+it.each([
+  ['as the command', {}],
+  ['as a daemon', { command: ['sh', '-c', 'nginx; sleep 1d'] }],
+])('nginx, started %s, keeps the configuration that it has loaded until a reload', async (_, container) => {
+  const configure = (text: string) => `echo '${text}' > /etc/nginx/conf.d/default.conf`;
+  const answerAfterReopening = async (script: string): Promise<string> => {
+    await bench.exec('web', script);
+    await bench.reopen();
+    await bench.pass(2);
+    return bench.exec('web', 'curl -s localhost');
+  };
+  await bench.run('web', {}, container);
+  await bench.pass(20);
+  expect(await answerAfterReopening(configure('server { return 200 edited; }'))).toContain('Welcome to nginx');
+  expect(await answerAfterReopening('nginx -s reload')).toBe('edited');
+  expect(await answerAfterReopening(configure('broken {'))).toBe('edited');
+  expect((await bench.pod('web')).status!.containerStatuses![0]!.restartCount).toBe(0);
+});

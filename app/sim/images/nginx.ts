@@ -1,5 +1,6 @@
 import { KERNEL } from '../machinery/nodes/kernel.ts';
 import { slashDate } from '../userland/dates.ts';
+import { keptValue } from '../linux/processes/kept-memory.ts';
 import { Process, type Signal } from '../linux/processes/process.ts';
 import { image, PATH, tags } from './image.ts';
 import { releases } from './releases.ts';
@@ -187,6 +188,30 @@ function loaded(process: Process, prefix: string): Server[] | undefined {
   }
 }
 
+/** What the master has read at its start or last reload. Later changes on disk do not reach it, even across reopening. */
+interface Loaded {
+  readonly configuration: readonly Directive[];
+  /** For each server. */
+  readonly certificates: readonly (string | null)[];
+  readonly isDaemon: boolean;
+}
+
+function readLoaded(process: Process, servers: readonly Server[]): Loaded {
+  const certificates = servers.map((server) => certificateOf(server, process.world.files) ?? null);
+  return { configuration: configurationOf(process), certificates, isDaemon: forks.has(process) };
+}
+
+function resumed(process: Process, { configuration }: Loaded): Server[] {
+  try {
+    // Only for the record of the files that the app has opened, which begins again.
+    checkConfiguration(configurationOf(process), process.world.files);
+  } catch (error) {
+    if (!(error instanceof ConfigurationError)) throw error;
+  }
+  reportIgnored(process, configuration);
+  return serversOf(configuration);
+}
+
 function reportIgnored(process: Process, configuration: readonly Directive[]): void {
   const report = (what: string, place: string, isWhole = true): void => {
     const remedy = `${isWhole ? 'It' : 'All or part of it'} has no effect here. It needs a real cluster.`;
@@ -223,7 +248,6 @@ class Listeners {
   readonly #process: Process;
   readonly #open = new Map<string, { close(): void }>();
   readonly #hasWorkers: () => boolean;
-  /** A certificate that changes on disk takes effect at the next reload. */
   #certificates = new Map<Server, string | undefined>();
   servers: readonly Server[];
 
@@ -234,9 +258,9 @@ class Listeners {
   }
 
   /** Throws when a port is taken. */
-  update(servers: readonly Server[]): void {
+  update(servers: readonly Server[], { certificates }: Loaded): void {
     this.servers = servers;
-    this.#certificates = new Map(servers.map((server) => [server, certificateOf(server, this.#process.world.files)]));
+    this.#certificates = new Map(servers.map((server, index) => [server, certificates[index] ?? undefined]));
     const wanted = socketsFor(servers.flatMap(({ listens }) => listens));
     for (const [socket, listener] of this.#open) {
       if (wanted.has(socket)) continue;
@@ -368,7 +392,12 @@ const BIND_TRIES = 5;
 const BIND_PAUSE_MS = 500;
 
 /** Takes all ports; who has them may be about to go. models ngx_open_listening_sockets */
-async function bind(process: Process, listeners: Listeners, servers: readonly Server[]): Promise<boolean> {
+async function bind(
+  process: Process,
+  listeners: Listeners,
+  servers: readonly Server[],
+  read: Loaded,
+): Promise<boolean> {
   const listens = servers.flatMap((server) => server.listens);
   const own = [ANY_ADDRESS, ...process.world.network.addresses];
   const foreign = [...socketsFor(listens).values()].find(
@@ -380,7 +409,7 @@ async function bind(process: Process, listeners: Listeners, servers: readonly Se
   }
   for (let tries = 0; tries < BIND_TRIES; tries++) {
     try {
-      listeners.update(servers);
+      listeners.update(servers, read);
       return true;
     } catch {
       for (const address of new Set(listens.map(({ shown }) => shown)))
@@ -394,12 +423,15 @@ async function bind(process: Process, listeners: Listeners, servers: readonly Se
   return false;
 }
 
-function staysInForeground(process: Process): boolean {
-  return configurationOf(process).some(({ name, args }) => name === 'daemon' && args[0] === 'off');
+function staysInForeground(configuration: readonly Directive[]): boolean {
+  return configuration.some(({ name, args }) => name === 'daemon' && args[0] === 'off');
 }
 
+/** What a daemon takes over from the command that started it, as after a fork. */
+const forks = new WeakMap<Process, { readonly parent: Process; readonly earlier: Loaded | undefined }>();
+
 /** The command returns while the server goes on. If it was the container's command, the container ends. */
-function daemonize(process: Process): number {
+function daemonize(process: Process, earlier: Loaded | undefined): number {
   const { world, env, cwd, stdin, stdout, stderr } = process;
   const argv = [
     '/usr/sbin/nginx',
@@ -408,17 +440,24 @@ function daemonize(process: Process): number {
     '-g',
     `${flag(process.argv, '-g') ?? ''}daemon off;`,
   ];
-  world.spawn(argv, { env, cwd, stdin, stdout, stderr, parent: process, background: true });
+  const daemon = world.spawn(argv, { env, cwd, stdin, stdout, stderr, parent: process, background: true });
+  forks.set(daemon, { parent: process, earlier });
   return 0;
 }
 
 async function nginxServer(process: Process): Promise<number> {
-  const servers = loaded(process, 'nginx: ');
+  const fork = forks.get(process);
+  // The memory has one owner at a time.
+  if (fork) await fork.parent.exited;
+  const kept = keptValue(process, `nginx:${configurationFile(process)}`, fork?.earlier);
+  if (kept.value?.isDaemon && !fork) return daemonize(process, kept.value);
+  const servers = kept.value ? resumed(process, kept.value) : loaded(process, 'nginx: ');
   if (!servers) return 1;
-  const missing = await hostNotFound(process, servers);
+  const read = kept.value ?? readLoaded(process, servers);
+  const { configuration } = read;
+  const missing = kept.value ? undefined : await hostNotFound(process, servers);
   if (missing !== undefined) return (complain(process, 'emerg', missing), 1);
-  if (!staysInForeground(process)) return daemonize(process);
-  const configuration = configurationOf(process);
+  if (!staysInForeground(configuration)) return daemonize(process, undefined);
   const user = configuration.find(({ name }) => name === 'user');
   if (user && process.world.user.uid !== 0)
     complain(
@@ -431,7 +470,8 @@ async function nginxServer(process: Process): Promise<number> {
   const workers = new Workers(process);
   const listeners = new Listeners(process, servers, () => workers.areRunning);
   process.settle(3.4, 0.02);
-  if (!(await bind(process, listeners, servers))) return 1;
+  if (!(await bind(process, listeners, servers, read))) return 1;
+  if (fork || !kept.value) kept.value = read;
   const noPidFile = writePidFile(process, pidFileOf(configuration));
   if (noPidFile !== undefined) {
     complain(process, 'emerg', noPidFile);
@@ -466,9 +506,11 @@ async function nginxServer(process: Process): Promise<number> {
     notice(process, 'reconfiguring');
     const next = loaded(process, '');
     if (!next) return;
-    listeners.update(next);
+    const reread = readLoaded(process, next);
+    listeners.update(next, reread);
+    kept.value = reread;
     notice(process, 'using the "epoll" event method');
-    workers.replace(configurationOf(process));
+    workers.replace(reread.configuration);
   });
   await process.exited;
   listeners.close();
