@@ -21,6 +21,8 @@ export class ObjectIndex {
   readonly objects: ObjectSource;
   #children: Map<string, { uid: string; child: Stored<KubeObject> }[]> | undefined;
   #events: Map<string | undefined, Stored<CoreV1Event>[]> | undefined;
+  readonly #sortedEvents = new Map<string | undefined, Stored<CoreV1Event>[]>();
+  readonly #podsBehind = new Map<Stored<Service>, Stored<Pod>[]>();
   #evictions: Stored<CoreV1Event>[] | undefined;
   #pods: Map<string, Stored<Pod>[]> | undefined;
 
@@ -56,7 +58,11 @@ export class ObjectIndex {
     );
     const key =
       kind === 'Node' ? metadata.name : (metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid);
-    return (this.#events.get(key) ?? []).toReversed().sort((a, b) => eventTime(b) - eventTime(a));
+    const sorted =
+      this.#sortedEvents.get(key) ??
+      (this.#events.get(key) ?? []).toReversed().sort((a, b) => eventTime(b) - eventTime(a));
+    this.#sortedEvents.set(key, sorted);
+    return [...sorted];
   }
 
   /** The kubelets' events about the Pods that they evicted, which may be gone by now. */
@@ -71,8 +77,12 @@ export class ObjectIndex {
     return (this.#pods.get(namespace ?? '') ?? []).filter(({ metadata }) => matchesSelector(metadata.labels, selector));
   }
 
-  podsBehind({ metadata, spec }: Stored<Service>): Stored<Pod>[] {
-    return spec?.selector ? this.activePods(metadata.namespace, { matchLabels: spec.selector }) : [];
+  podsBehind(service: Stored<Service>): Stored<Pod>[] {
+    const { metadata, spec } = service;
+    if (!spec?.selector) return [];
+    const pods = this.#podsBehind.get(service) ?? this.activePods(metadata.namespace, { matchLabels: spec.selector });
+    this.#podsBehind.set(service, pods);
+    return [...pods];
   }
 
   slices({ metadata: { namespace, name } }: Stored<Service>): Stored<EndpointSlice>[] {

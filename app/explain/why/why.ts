@@ -25,6 +25,7 @@ import { faultOf, listFlags, verdictOf } from './flags.ts';
 import { gitOrigin } from './flux/origin.ts';
 import { healthyDiagnosis } from './healthy.ts';
 import { Investigation } from './investigation.ts';
+import { complains } from './lifetime/log-lines.ts';
 import { LOG_LINES, logLinesOf, timedTailOf, type LogTail } from './log-tail.ts';
 import { LookUps, type LookUp } from './look-ups.ts';
 import { faultMarks } from './marks.ts';
@@ -184,8 +185,13 @@ export class Why {
     const hasLookedUp = !lookUps.isComplete;
     await lookUps.read();
     await Promise.all(reads.map(async (query) => logs.set(keyOf(query), await this.#logLines(query))));
+    // The quiet log of an add-on that works is no reason to examine every object again.
+    const isNews = (query: LogQuery): boolean => {
+      const pod = this.#sources.objects.get<Pod>(query.pod);
+      return !isSystemObject(query.pod) || !pod || !isReady(pod) || complains(logs.get(keyOf(query)) ?? []);
+    };
     const context =
-      hasLookedUp || reads.length > 0
+      hasLookedUp || reads.some(isNews)
         ? await this.investigation((query) => simulated(query) ?? logs.get(keyOf(query)), lookUps.get)
         : first;
     const machines = new Map(namespace === undefined ? [...deletedNodes(context), ...leftoverMembers(context)] : []);

@@ -56,6 +56,8 @@ function hasTagMoved({ pod, status, image, digest }: Run, { cluster, lookUp }: I
     const container = { node: pod.spec?.nodeName ?? '', id: status.containerID ?? '' };
     return lookUp(`tag ${container.node} ${image} ${digest}`, () => containers.hasTagMoved(container, image));
   }
+  // A look-up makes the whole diagnosis run a second time.
+  if (!namesRegistry(image) && cluster.capability('diagnostics')?.hasOwnImage?.(image) === false) return false;
   const hasName = ({ name }: { name: string }): boolean => fullImageName(name) === fullImageName(image);
   const own = cluster.capability('ownImages');
   const current = namesRegistry(image)

@@ -23,7 +23,7 @@ const answersAt = (at: number | undefined, answers: readonly FailedAnswer[]): Fa
 /** The simulator's logs stay the same objects until they grow, so each poll reads only those that have. */
 const complaints = new WeakMap<LogTail, boolean>();
 
-function complains(lines: LogTail): boolean {
+export function complains(lines: LogTail): boolean {
   const known = complaints.get(lines) ?? lines.some((line) => isError(line) || isWarning(line));
   complaints.set(lines, known);
   return known;
