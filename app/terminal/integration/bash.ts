@@ -22,7 +22,8 @@ __orrery_install() {
   export PROMPT_COMMAND="$ours"
   # With -T, functions and subshells run the traps too. Passing $_ last preserves it for the learner's command.
   set -T
-  trap '[[ \${FUNCNAME-} && \${PATH-} == "$ORRERY_BIN":* ]] || __orrery_before_command "$_"' DEBUG
+  # In bash 3.2, any command in a trap overwrites PIPESTATUS, but "case" does not.
+  trap 'case \${FUNCNAME:+\${PATH-}} in "$ORRERY_BIN":*) ;; *) __orrery_before_command "$_" ;; esac' DEBUG
 }
 
 __orrery_before_command() {
@@ -120,7 +121,7 @@ bind -m emacs '"\\e[24~": kill-whole-line'
 bind -m vi-insert '"\\e[24~": kill-whole-line'
 bind -m vi-command '"\\e[24~": "S"'
 ${COMPLETION}
-trap '[[ \${FUNCNAME-} ]] || __orrery_install' RETURN
+trap 'case \${FUNCNAME-} in "") __orrery_install ;; esac' RETURN
 __orrery_install`;
 
 /** Terminals on macOS and Git Bash start login shells, so users there keep their settings in a profile. */

@@ -126,11 +126,18 @@ for (const { name, choose, unset, reload } of SHELLS) {
       test('keeps the exit statuses and the last argument, also when the guard has work to do', async () => {
         const statuses = name === 'zsh' ? '$pipestatus' : '${PIPESTATUS[*]}';
         const body = `PATH=/none:$PATH; true last; echo "[$_]"; false | true; echo "[${statuses}]"; false; echo "[$?]"`;
-        for (const line of [body, `f() { ${body}; }; f`, `(${body})`])
+        const inFunction = `f() { ${body}; }; f`;
+        // Outside functions, bash 3.2 loses PIPESTATUS to any hook.
+        const isOldBash = (await shell.run('echo "[${BASH_VERSION-}]"')).includes('[3.');
+        for (const line of isOldBash ? [inFunction] : [body, inFunction, `(${body})`])
           expect(await shell.run(line), line).toMatch(/\[last\]\s+\[1 0\]\s+\[1\]/);
         expect(await shell.run('f() { PATH=/none:$PATH; return 3; }; f; echo "[$?]"')).toContain('[3]');
       });
     }
+
+    test('starts kubectl as a program, which can be a background job', async () => {
+      expect(await shell.run('type kubectl; : -o jsonpath={}')).toContain('shell/bin/kubectl');
+    });
 
     test('takes a kubeconfig for one command', async () => {
       expect(await shell.run('KUBECONFIG="$HOME/prod" kubectl get')).toContain('target=[prod]');

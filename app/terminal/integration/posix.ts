@@ -58,7 +58,7 @@ __orrery_restore() {
   if [ -n "\${ZSH_VERSION-}" ]; then export PROMPT_COMMAND='${BASH_HOOK}'; fi
   { unalias ${commands} || :; unset -f ${commands} || :; } 2>/dev/null
   # No hook runs between "PATH=…" and its command. These do not stay, because "kill $!" would not reach a function's program.
-  case $__orrery_typed in *PATH=* | *path=*)
+  case $__orrery_typed in *PATH=* | *'path=('*)
     for name in ${commands}; do eval "function $name { \\"\\$ORRERY_BIN/$name\\" \\"\\$@\\"; }"; done
   esac
   eval "$__orrery_aliases"

@@ -52,7 +52,7 @@ function fish_prompt; echo -n '$ '; end
 const RC_FILES = { bash: '.bashrc', zsh: '.zshrc', fish: '.config/fish/config.fish' };
 const HOME_FILES = {
   [RC_FILES.bash]: `${POSIX_RC}PROMPT_COMMAND='history -a'`,
-  [RC_FILES.zsh]: POSIX_RC,
+  [RC_FILES.zsh]: `${POSIX_RC}setopt local_traps`,
   [RC_FILES.fish]: FISH_RC,
   '.bash_profile': '. ~/.bashrc',
   // tmux then draws on the screen that is saved.
@@ -144,7 +144,7 @@ async function enter(line: string, number: number): Promise<Run> {
   const printed = new RegExp(`used=(\\S*)#${number}\\.`);
   // bash 3.2 knows no pasting.
   const isPasted = line.includes('\n') && shell.takesPaste;
-  shell.write(`${isPasted ? `\x1b[200~${line}\x1b[201~` : line}\r`);
+  shell.write(`${isPasted ? `\x1b[200~${line}\x1b[201~` : line.replaceAll('\n', '; ')}\r`);
   const screen = async (): Promise<string> => (await shell.rows()).join('\n');
   await expect.poll(screen, { message: line, interval: 20 }).toMatch(printed);
   const notice = shell.status.otherCommand?.target;

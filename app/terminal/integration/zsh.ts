@@ -39,7 +39,7 @@ __orrery_after_cd() {
 # The trap runs after each statement, because zsh runs none between "source FILE" and "&& kubectl". Only a trap that is
 # a function keeps $pipestatus.
 __orrery_watch_statements() {
-  unsetopt debug_before_cmd
+  setopt local_options no_local_traps
   TRAPDEBUG() { [[ "${GUARDED_STATE}" == "$__orrery_state" ]] || __orrery_after_statement || :; }
 }
 
@@ -111,7 +111,7 @@ ${readUserFile('.zshrc')}
 ${readUserFile('.zlogin')}
 __orrery_finish_startup
 HISTFILE=$ORRERY_HISTORY.zsh HISTSIZE=2000 SAVEHIST=2000
-setopt inc_append_history interactive_comments
+setopt inc_append_history interactive_comments no_debug_before_cmd
 bindkey -M emacs '\\e[24~' kill-buffer
 bindkey -M viins '\\e[24~' kill-buffer
 bindkey -M vicmd '\\e[24~' vi-change-whole-line

@@ -93,7 +93,7 @@ describe.skipIf(!HAS_SANDBOX)('in the sandbox', () => {
   });
 });
 
-it.for(['/bin/false', '/missing/sandbox', '/usr/bin/true'])(
+it.for(['/usr/bin/false', '/missing/sandbox', '/usr/bin/true'])(
   'runs without a sandbox that fails its probe: %s',
   async (command) => {
     const sandbox: RunnerOptions['sandbox'] = () => (argv) => [command, ...argv];
