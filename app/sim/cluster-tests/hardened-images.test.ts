@@ -178,3 +178,31 @@ it.each<[string, object, string, string | undefined]>([
     error ? { terminated: { reason: 'StartError', message: expect.stringContaining(error) } } : { running: {} },
   );
 });
+
+/** Recorded on kind with Kubernetes 1.34. In nginx's image /var/run is a link to /run, and in BusyBox's it is not. */
+it('starts the same containers as kind with a read-only volume over the ServiceAccount token', async () => {
+  const sources = { secret: FILLED, config: { configMap: { name: 'keys', optional: true } }, empty: { emptyDir: {} } };
+  const names: string[] = [];
+  for (const image of ['nginx:1.27', 'busybox:1.36'])
+    for (const [kind, source] of Object.entries(sources))
+      for (const mountPath of ['/var/run/secrets', '/run/secrets']) {
+        const name = `${image.split(':')[0]}-${kind}${mountPath.replaceAll('/', '-')}`;
+        const container = {
+          image,
+          command: ['sleep', '9999'],
+          volumeMounts: [{ name: 'v', mountPath, readOnly: true }],
+        };
+        await bench.run(name, { restartPolicy: 'Never', volumes: [{ name: 'v', ...source }] }, container);
+        names.push(name);
+      }
+  await bench.pass(60);
+  const pods = await Promise.all(names.map((name) => bench.pod(name)));
+  const stopped = pods.filter(({ status }) => status?.phase !== 'Running');
+  expect(stopped.map(({ metadata }) => metadata.name)).toEqual([
+    'nginx-secret-run-secrets',
+    'nginx-config-run-secrets',
+    'nginx-empty-var-run-secrets',
+    'nginx-empty-run-secrets',
+    'busybox-empty-var-run-secrets',
+  ]);
+});
