@@ -1,5 +1,6 @@
 import { join } from '../../linux/filesystem/filesystem.ts';
 import { pattern } from './glob.ts';
+import { toUtf8 } from './protocol.ts';
 import { isRealSetting, own, REAL_SETTINGS } from './real-redis.ts';
 import { splitWords } from './split-words.ts';
 
@@ -122,7 +123,7 @@ export class Configuration {
 
   /** Of a file in the server's folder. */
   path(name: string): string {
-    return join(this.get('dir'), name);
+    return join(this.get('dir'), toUtf8(name));
   }
 
   /** Names and values in turn, of all that match. A name without a wildcard is repeated as it was written. */
@@ -151,7 +152,7 @@ export class Configuration {
       if (line === '' || line.startsWith('#')) continue;
       try {
         const [name = '', ...words] = splitWords(line) ?? fail('Unbalanced quotes in configuration line');
-        this.#obey(canonical(name), name.toLowerCase() === 'dir' ? words.map(enter) : words);
+        this.#obey(canonical(name), name.toLowerCase() === 'dir' ? words.map(toUtf8).map(enter) : words);
       } catch (error) {
         if (!(error instanceof SettingError)) throw error;
         throw new ConfigurationError(index + 1, line, error.message);

@@ -127,6 +127,8 @@ function listen(server: RedisServer, sockets: { close(): void }[]): boolean {
   const { process, configuration } = server;
   const port = Number(configuration.get('port'));
   if (port === 0) {
+    // The log has said that these are not simulated.
+    if (configuration.get('unixsocket') !== '' || configuration.get('tls-port') !== '0') return true;
     server.log('Configured to not listen anywhere, exiting.', '#');
     return false;
   }

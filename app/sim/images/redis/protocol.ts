@@ -26,6 +26,7 @@ export const OK: Reply = { status: 'OK' };
 
 export const toBytes = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'latin1'));
 export const fromUtf8 = (text: string): string => Buffer.from(text, 'utf8').toString('latin1');
+export const toUtf8 = (text: string): string => Buffer.from(text, 'latin1').toString('utf8');
 
 export function isError(reply: Reply): reply is { readonly error: string } {
   return typeof reply === 'object' && reply !== null && 'error' in reply;

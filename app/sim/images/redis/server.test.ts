@@ -32,8 +32,8 @@ it.each<[string, string, string | RegExp]>([
   ['saves on SIGINT', 'start; q set a 1; kill -INT $server; sleep 0.1; start; r get a', '1\n'],
   [
     'refuses writes while it cannot save',
-    'mkdir d; start --dir d --save 1 1; rmdir d; q set a 1; sleep 3; r set a 2; r shutdown; mkdir d; sleep 7; r set a 3',
-    /^MISCONF Redis is configured to save.*\n+ERR Errors trying to SHUTDOWN.*\n+OK\n$/,
+    'mkdir d; start --dir d --save 1 1; rmdir d; q set a 1; sleep 3; r set a 2; r ping; r shutdown; mkdir d; sleep 7; r set a 3',
+    /^(MISCONF Redis is configured to save.*\n+){2}ERR Errors trying to SHUTDOWN.*\n+OK\n$/,
   ],
   [
     'begins the append-only file with the keys that it has',
@@ -70,6 +70,8 @@ it.each<[string, string, string | RegExp]>([
     'start --timeout 5 --maxclients 10000 --maxmemory-policy allkeys-lfu; r config set maxclients 1; cat /tmp/log',
     /maxclients 1 is not simulated.*setting timeout, maxmemory-policy allkeys-lfu is not simulated/s,
   ],
+  ['saves in a folder whose name is not ASCII', 'mkdir é; start --dir é --dbfilename ü; q save; ls é', 'ü\n'],
+  ['runs with only a socket that is not simulated', 'start --port 0 --tls-port 6379; tail -n 1 /tmp/log', /Ready to/],
   ['takes a password as it is', `start --requirepass 'a"b:1'; REDISCLI_AUTH='a"b:1' redis-cli ping`, 'PONG\n'],
   [
     'does not start in a missing folder',

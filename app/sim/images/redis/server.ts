@@ -5,9 +5,9 @@ import { dateParts } from '../../userland/dates.ts';
 import { AppendOnlyFile } from './append-only-file.ts';
 import type { Configuration } from './configuration.ts';
 import { RedisError } from './errors.ts';
+import type { Call } from './find-command.ts';
 import { Keyspace, type Write } from './keyspace.ts';
 import type { Reply } from './protocol.ts';
-import type { RealCommand } from './real-redis.ts';
 import { Replication } from './replication.ts';
 import { SnapshotFile, type LastSave } from './snapshot-file.ts';
 import { restoreSnapshot, snapshotOf } from './snapshot.ts';
@@ -116,8 +116,9 @@ export class RedisServer {
   }
 
   /** Throws {@link RedisError} if the server's state forbids a command. models processCommand */
-  admit({ flags }: RealCommand): void {
-    if (!flags.includes('write')) return;
+  admit({ name, flags }: Call): void {
+    // PING also tells that the disk has failed.
+    if (!flags.includes('write') && name !== 'ping') return;
     const { configuration, snapshotFile } = this;
     const fits = this.keyspace.makeRoom(Number(configuration.get('maxmemory')), configuration.get('maxmemory-policy'));
     if (!fits && flags.includes('denyoom'))
@@ -127,7 +128,7 @@ export class RedisServer {
     if (this.#appendError !== undefined) this.rewriteLog();
     if (this.#appendError !== undefined)
       throw new RedisError(`MISCONF Errors writing to the AOF file: ${this.#appendError}`);
-    if (this.replication.leader && configuration.get('replica-read-only') === 'yes')
+    if (name !== 'ping' && this.replication.leader && configuration.get('replica-read-only') === 'yes')
       throw new RedisError("READONLY You can't write against a read only replica.");
   }
 

@@ -9,7 +9,7 @@ export interface GeneratedSession {
   readonly steps: readonly Step[];
 }
 
-export const COMMANDS_PER_SESSION = 100;
+const COMMANDS_PER_SESSION = 100;
 
 const list = (text: string): string[] => text.split(' ');
 

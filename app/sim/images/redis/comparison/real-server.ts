@@ -1,9 +1,10 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+// eslint-disable-next-line no-restricted-imports -- a real server runs in real time
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PlayedServer } from './testing.ts';
 
@@ -23,13 +24,10 @@ export class RealServer implements PlayedServer {
   }
 
   async start(): Promise<void> {
-    rmSync(this.socket, { force: true });
     const args = ['--port', '0', '--unixsocket', this.socket, ...this.#options];
     const child = (this.#child = spawn(this.#program, args, { cwd: this.#folder, stdio: 'ignore' }));
     await once(child, 'spawn');
-    while (!existsSync(this.socket) && child.exitCode === null) await sleep(10);
-    await sleep(10);
-    this.#connection = connect(this.socket).setEncoding('latin1');
+    this.#connection = await this.#connect(child);
     this.#connection.on('data', (text: string) => (this.#received += text));
     // While it loads its files, it answers with an error.
     while (!(await this.exchange('DBSIZE\r\n', (text) => text.endsWith('\n'))).startsWith(':')) await sleep(10);
@@ -57,5 +55,19 @@ export class RealServer implements PlayedServer {
   async remove(): Promise<void> {
     await this.stop('SIGKILL');
     rmSync(this.#folder, { recursive: true });
+  }
+
+  /** Waits until the server listens. */
+  async #connect(child: ChildProcess): Promise<Socket> {
+    for (;;) {
+      const connection = connect(this.socket).setEncoding('latin1');
+      try {
+        await once(connection, 'connect');
+        return connection;
+      } catch (error) {
+        if (child.exitCode !== null) throw error;
+        await sleep(10);
+      }
+    }
   }
 }
