@@ -262,7 +262,7 @@ async function tell(process: Process, connection: MysqlConnection, sql: string):
 }
 
 function showWarnings(process: Process, reply: Reply): void {
-  if (reply.kind === 'done') for (const warning of reply.warnings ?? []) process.error(`Orrery: ${warning}\n`);
+  if ('warnings' in reply) for (const warning of reply.warnings ?? []) process.error(`Orrery: ${warning}\n`);
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { '\\': '\\\\', '\n': '\\n', '\t': '\\t', '\0': '\\0' };

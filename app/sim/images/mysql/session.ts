@@ -10,10 +10,10 @@ import { findTable } from '../sql/schema-statements.ts';
 import { mysqlTableText } from '../sql/schema-text.ts';
 import type { Rows, Session } from '../sql/session.ts';
 import { SqlStore } from '../sql/store.ts';
-import type { Table } from '../sql/table.ts';
 import { withoutComments } from '../sql/statements.ts';
 import { boundaryOf, Transaction } from '../sql/transaction.ts';
 import { isUnmodelled, reportLimit, reportUnmodelled, warningsTo } from '../sql/unmodelled.ts';
+import { describeTable } from './describe.ts';
 import { settingsOf } from './settings.ts';
 import { accountFor, alterUser, DATA, isMariaDb, mayUse, usersOf } from './users.ts';
 
@@ -30,7 +30,7 @@ export type Reply =
   | { readonly kind: 'error'; readonly code: number; readonly state: string; readonly message: string }
   | { readonly kind: 'done'; readonly count: number; readonly warnings?: readonly string[] }
   | { readonly kind: 'use'; readonly database: string }
-  | { readonly kind: 'rows'; readonly rows: Rows };
+  | { readonly kind: 'rows'; readonly rows: Rows; readonly warnings?: readonly string[] };
 
 type Failure = Extract<Reply, { kind: 'error' }>;
 
@@ -174,7 +174,7 @@ function execute(
     const table = findTable({ database: place ?? '', table: name }, databases, dialect);
     if (!table) throw new SqlError('no-table', place === database ? name : `${place}.${name}`);
     const created = { columns: ['Table', 'Create Table'], rows: [[name, mysqlTableText(table, table.place)]] };
-    return { kind: 'rows', rows: asText ? created : describeTable(table) };
+    return { kind: 'rows', rows: asText ? created : describeTable(table, dialect, parseFloat(versionOf(process))) };
   }
   const variable = /^show\s+variables\s+like\s+['"](hostname|version)['"]$/i.exec(sql)?.[1]?.toLowerCase();
   if (variable) {
@@ -186,7 +186,7 @@ function execute(
     written,
     sessionOf(process, { database, user, account }, store, (text) => warnings.push(text)),
   );
-  return result.kind === 'rows' ? result : { kind: 'done', count: result.count, warnings };
+  return result.kind === 'rows' ? { ...result, warnings } : { kind: 'done', count: result.count, warnings };
 }
 
 export function sessionOf(
@@ -250,24 +250,6 @@ function knownTo(
     default:
       return undefined;
   }
-}
-
-function describeTable({ columns, constraints }: Table): Rows {
-  const keyOf = (column: string): string => {
-    const starting = constraints.filter((one) => one.kind !== 'check' && one.columns[0] === column);
-    if (constraints.some((one) => one.kind === 'primary' && one.columns.includes(column))) return 'PRI';
-    if (starting.some((one) => one.kind === 'unique' && one.columns.length === 1)) return 'UNI';
-    return starting.length > 0 ? 'MUL' : '';
-  };
-  const rows = columns.map(({ name, type, isRequired, byDefault, counts }) => [
-    name,
-    type === 'integer' ? 'int' : type,
-    isRequired ? 'NO' : 'YES',
-    keyOf(name),
-    byDefault?.replace(/^'(.*)'$/, '$1') ?? null,
-    counts ? 'auto_increment' : '',
-  ]);
-  return { columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'], rows };
 }
 
 export function wordsOf(process: Process, error: SqlError | Refusal, database: string | undefined): Failure {

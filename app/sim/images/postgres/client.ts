@@ -7,6 +7,7 @@ import type { Rows, SqlResult } from '../sql/session.ts';
 import { statementsOf, withoutComments } from '../sql/statements.ts';
 import type { Catalogue } from './catalogue.ts';
 import { ConnectionStringError, targetOf, type Target } from './connection-string.ts';
+import { expandedText } from './expanded.ts';
 import { readOptions, reportIgnored, type Options } from './options.ts';
 import { releaseOf, type Batched, type Greeting, type Reply, type Request } from './session.ts';
 
@@ -256,7 +257,8 @@ class Psql {
       return 0;
     } catch (error) {
       if (!(error instanceof PostgresError)) throw error;
-      this.#process.error(`${place}ERROR:  ${error.message}\n${error.place}`);
+      const [message, ...details] = error.message.split(/\n(?=DETAIL:|HINT:)/);
+      this.#process.error(`${place}ERROR:  ${message}\n${error.place}${details.map((line) => `${line}\n`).join('')}`);
       return 1;
     }
   }
@@ -283,13 +285,12 @@ class Psql {
     if (others.length > 0 || (name !== undefined && !takesName)) return this.#refuse(`${command} with these arguments`);
     if (command === '\\c' || command === '\\connect') return this.#connect(name ?? this.#connection.greeting.database);
     if (command === '\\password') return this.#changePassword(name ?? user);
-    if (command === '\\x')
-      return (
-        process.print(
-          `Expanded display is ${(this.#expanded = name === undefined ? !this.#expanded : name === 'on') ? 'on' : 'off'}.\n`,
-        ),
-        0
-      );
+    if (command === '\\x' && !/^(on|off)$/.test(name ?? 'on')) return this.#refuse(`\\x ${name}`);
+    if (command === '\\x') {
+      this.#expanded = name === undefined ? !this.#expanded : name === 'on';
+      if (!this.#options.quiet) process.print(`Expanded display is ${this.#expanded ? 'on' : 'off'}.\n`);
+      return 0;
+    }
     if (command === '\\conninfo')
       return (
         process.print(
@@ -323,7 +324,7 @@ class Psql {
       return (
         this.#show(
           { columns: ['Schema', 'Name', 'Type', 'Owner'], rows: names.map((item) => ['public', item, 'table', user]) },
-          '        List of relations',
+          parseInt(releaseOf(process)) >= 18 && command.startsWith('\\dt') ? 'List of tables' : 'List of relations',
         ),
         0
       );
@@ -394,14 +395,12 @@ class Psql {
   #show({ columns, rows, areNumbers = [] }: Rows, title?: string, footer?: string): void {
     const { bare, aligned } = this.#options;
     const text = (cell: string | null): string => cell ?? '';
+    if (this.#expanded && title === undefined)
+      return this.#process.print(expandedText({ columns, rows }, this.#options));
     if (!aligned)
       return this.#process.print(
         [...(bare ? [] : [columns]), ...rows].map((row) => `${row.map(text).join('|')}\n`).join('') +
           (bare ? '' : `(${rows.length} row${rows.length === 1 ? '' : 's'})\n`),
-      );
-    if (this.#expanded)
-      return this.#process.print(
-        `${rows.map((row, index) => `-[ RECORD ${index + 1} ]\n${columns.map((name, at) => `${name} | ${text(row[at]!)}\n`).join('')}`).join('')}\n`,
       );
     const widthOf = (cell: string): number => Math.max(...cell.split('\n').map(({ length }) => length));
     const widths = columns.map((name, index) =>

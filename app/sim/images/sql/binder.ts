@@ -8,7 +8,7 @@ import { notSimulated } from './error.ts';
 import { constant, strict, type Context, type Expression } from './expression.ts';
 import { FUNCTIONS } from './functions.ts';
 import type { Sign, Syntax } from './read-expression.ts';
-import { ambiguousColumn, noColumn, noSource, type Clause } from './refusals.ts';
+import { ambiguousColumn, noColumn, noSource, Refusal, type Clause } from './refusals.ts';
 import { columnIndex } from './schema.ts';
 import type { Table } from './table.ts';
 import { mysqlDecimal, otherType, TEXT, typeNamed, typeOf, UNKNOWN, type SqlType } from './types.ts';
@@ -54,7 +54,6 @@ export function columnOf(sources: readonly Source[], source: number, at: number)
 }
 
 export function bind(syntax: Syntax, scope: Scope, context: Context): Expression {
-  context.steps.spend(200);
   const isPostgres = context.dialect === 'postgres';
   switch (syntax.kind) {
     case 'null':
@@ -72,11 +71,22 @@ export function bind(syntax: Syntax, scope: Scope, context: Context): Expression
     case 'call':
       return bindCall(syntax, scope, context);
     case 'operator':
-      return bindOperator(syntax, scope, context);
+      context.steps.spend(200);
+      return marked(syntax, () => bindOperator(syntax, scope, context));
     case 'cast': {
       const type = /serial/.test(syntax.type) ? undefined : typeOf(syntax.type, context.dialect);
       return cast(bind(syntax.operand, scope, context), type ?? notSimulated(`a cast to ${syntax.type}`), context);
     }
+  }
+}
+
+/** An error that has no place in the statement yet gets that of the operator. */
+function marked({ at }: Syntax, work: () => Expression): Expression {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof Refusal) || (error.words.at ?? error.words.near) !== undefined) throw error;
+    throw new Refusal({ ...error.words, at });
   }
 }
 
@@ -185,7 +195,8 @@ function operation(
     case 'is null':
       return isNull(left, context);
     case 'in':
-      return isAmong(left, parts.slice(1), context);
+    case 'not in':
+      return isAmong(sign, left, parts.slice(1), context);
     case 'like':
     case 'ilike':
       return like(sign, left, right, context);

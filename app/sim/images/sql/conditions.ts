@@ -116,15 +116,20 @@ export const not = (operand: Expression, context: Context): Expression =>
 export const isNull = (operand: Expression, context: Context): Expression =>
   derived('is null', booleanType(context), [operand], (frame) => truth(operand.run(frame) === null, context.dialect));
 
-export function isAmong(left: Expression, choices: readonly Expression[], context: Context): Expression {
+export function isAmong(
+  sign: 'in' | 'not in',
+  left: Expression,
+  choices: readonly Expression[],
+  context: Context,
+): Expression {
   // A server looks for one type for the whole list, which may differ from that of each pair.
   const given = choices.filter((choice) => !isUntyped(choice) || choice.run(NO_ROWS) !== null);
   const kinds = new Set(given.map(({ type }) => kindOf(type)));
   if (kinds.size > 1 || (left.type.name === 'real' && choices.length > 1))
     notSimulated('IN with values of these types');
   return logical(
-    'or',
-    choices.map((choice) => comparison('=', left, choice, context)),
+    sign === 'in' ? 'or' : 'and',
+    choices.map((choice) => comparison(sign === 'in' ? '=' : '<>', left, choice, context)),
     context,
   );
 }

@@ -19,6 +19,12 @@ it.each([
     '2\n3\n',
   ],
   ['mysql:8', 'create table t (n int primary key); insert into t values (2), (1); select n from t', '1\n2\n'],
+  [
+    'mysql:8',
+    'create table t (a serial, b bool default true, c numeric(4,1) default 2); describe t',
+    'a\tbigint unsigned\tNO\tPRI\tNULL\tauto_increment\nb\ttinyint(1)\tYES\t\t1\t\nc\tdecimal(4,1)\tYES\t\t2.0\t\n',
+  ],
+  ['postgres:17', '\\x on\nselect 1 as a, 2 as b', 'a|1\nb|2\n'],
   ['mysql:8', 'create table Pets (n int); show tables', 'Pets\n'],
 ])('%s: %s', async (image, sql, expected) => {
   expect(await (await started(image)).sql(sql)).toBe(expected);
@@ -58,6 +64,13 @@ describe("PostgreSQL's sequences", () => {
     await server.start();
     expect(await server.sql(`insert into "T" (s) values ('c'); select * from "T"`)).toBe('1|007\n2|b\n3|c\n');
   });
+});
+
+it('uses up no number in a statement that is not simulated', async () => {
+  const server = await started('postgres:17');
+  await server.sql('create table t (id serial, d date)');
+  expect(await server.sql("insert into t (d) values (null), (concat('1 Jan 2026')::date)")).toMatch(/not simulated/);
+  expect(await server.sql('insert into t (d) values (null) returning id')).toBe('1\n');
 });
 
 it('runs the statements of one psql -c as one transaction', async () => {

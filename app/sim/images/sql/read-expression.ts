@@ -5,7 +5,7 @@ import { readTypeText } from './types.ts';
 export type Arithmetic = '+' | '-' | '*' | '/' | '%';
 export type Comparison = '=' | '<>' | '<=' | '>=' | '<' | '>';
 export type Sign =
-  Arithmetic | Comparison | '||' | 'and' | 'or' | 'not' | 'negate' | 'is null' | 'in' | 'like' | 'ilike';
+  Arithmetic | Comparison | '||' | 'and' | 'or' | 'not' | 'negate' | 'is null' | 'in' | 'not in' | 'like' | 'ilike';
 
 /** `at` is its place in the statement. */
 export type Syntax = { readonly at: number } & (
@@ -65,8 +65,15 @@ function readPredicate(reader: Reader): Syntax {
   const { at } = reader.next;
   if (reader.has('not', 'between')) return readRange(reader, left, at, ['or', '<', '>']);
   if (reader.has('between')) return readRange(reader, left, at, ['and', '>=', '<=']);
+  if (reader.has('not', 'in', '(')) return readChoices(reader, 'not in', left, at);
   if (!reader.has('not')) return readTest(reader, left) ?? left;
   return operator('not', at, readTest(reader, left) ?? reader.fail());
+}
+
+function readChoices(reader: Reader, sign: Sign, left: Syntax, at: number): Syntax {
+  const operands = [left, ...readExpressions(reader)];
+  reader.expect(')');
+  return { kind: 'operator', sign, at, operands };
 }
 
 /** BETWEEN stands for two comparisons. */
@@ -86,11 +93,7 @@ function readRange(
 function readTest(reader: Reader, left: Syntax): Syntax | undefined {
   const { at } = reader.next;
   const isPostgres = reader.dialect === 'postgres';
-  if (reader.has('in', '(')) {
-    const operands = [left, ...readExpressions(reader)];
-    reader.expect(')');
-    return { kind: 'operator', sign: 'in', at, operands };
-  }
+  if (reader.has('in', '(')) return readChoices(reader, 'in', left, at);
   if (reader.has('like')) return operator('like', at, left, isPostgres ? readValue(reader) : readSigned(reader));
   if (isPostgres && reader.has('ilike')) return operator('ilike', at, left, readValue(reader));
   return undefined;

@@ -284,13 +284,18 @@ export const dropsParentKey = (child: TableName, foreign: ForeignKey, what: stri
     mysql: [1553, 'HY000', `Cannot drop ${what}: needed in a foreign key constraint`],
   });
 
-export const truncatesParent = (child: TableName, { name, parent }: ForeignKey): Refusal =>
+export const truncatesParent = (child: TableName, { name, parent, columns, parentColumns }: ForeignKey): Refusal =>
   new Refusal({
     postgres: `cannot truncate a table referenced in a foreign key constraint\nDETAIL:  Table "${child.table}" references "${parent.table}".\nHINT:  Truncate table "${child.table}" at the same time, or use TRUNCATE ... CASCADE.`,
     mysql: [
       1701,
       '42000',
       `Cannot truncate a table referenced in a foreign key constraint (${ticked(child)}, CONSTRAINT \`${name}\`)`,
+    ],
+    mariadb: [
+      1701,
+      '42000',
+      `Cannot truncate a table referenced in a foreign key constraint (${ticked(child)}, CONSTRAINT \`${name}\` FOREIGN KEY (\`${columns.join('`, `')}\`) REFERENCES ${ticked(parent)} (\`${parentColumns.join('`, `')}\`))`,
     ],
   });
 

@@ -151,8 +151,9 @@ export class RowStatement {
           ? notSimulated('a column in VALUES')
           : undefined,
     };
+    const later: Scope = { ...scope, clause: 'field list' };
     const rows = lists.map((list, index) => {
-      const values = list.map((syntax) => syntax && bind(syntax, scope, this.#context));
+      const values = list.map((syntax) => syntax && bind(syntax, index === 0 ? scope : later, this.#context));
       if (this.#isPostgres && list.length !== lists[0]!.length) throw unevenValues();
       return this.#bindRow(values, target, index + 1);
     });
@@ -222,12 +223,11 @@ export class RowStatement {
 
     const table = this.#table(place);
     const condition = this.#bindWhere(where, table, place);
+    // MySQL looks the columns up before their values, and PostgreSQL after them.
+    const names = written.map(({ name }) => name);
+    if (!this.#isPostgres) this.#positions(table, names, 'set');
     const values = written.map(({ given }) => given && bind(given, scopeOf(table, place, 'set'), this.#context));
-    const positions = this.#positions(
-      table,
-      written.map(({ name }) => name),
-      'set',
-    );
+    const positions = this.#positions(table, names, 'set');
     const changes = new Map(
       positions.map((at, index) => [at, values[index] && this.#assigned(values[index], table, at)]),
     );

@@ -46,6 +46,7 @@ export function timeType(type: string, precision: number | undefined, dialect: D
         ? Number(parts[9]) > 15
         : /[ZC]$/.test(value.trim()) ||
           (parts[8] && (dialect === 'mariadb' || name === 'date' || !/:\d\d[.\d]*[-+](0\d|1[0-3]):\d\d$/.test(value)));
+      if (isTimeOfDay && /\dT/.test(value)) otherFormat();
       if (isEdge || hasOddZone || (hasZeroPart && dialect === 'mariadb')) otherFormat();
       const two = (part: string): string => part.padStart(2, '0');
       const written = `${year}-${two(month)}-${two(day)}T${two(hour)}:${minute}:${second}Z`;

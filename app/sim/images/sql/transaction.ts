@@ -47,8 +47,8 @@ export class Transaction {
     const databases = this.read();
     const { bytes } = databases;
     const start = this.#changes.length;
+    const writer = new Writer(databases, this.#changes, server, this.checksForeignKeys);
     try {
-      const writer = new Writer(databases, this.#changes, server, this.checksForeignKeys);
       const result = statement(writer);
       writer.checkForeignKeys(this.#changes.slice(start));
       this.#store.checkSize(bytes);
@@ -56,6 +56,7 @@ export class Transaction {
       return result;
     } catch (error) {
       for (const change of this.#changes.splice(start).reverse()) databases.undo(change);
+      if (!(error instanceof Refusal)) writer.restoreCounters();
       throw error;
     }
   }

@@ -23,7 +23,7 @@ export const isText = ({ family }: SqlType): boolean => family === 'text' || fam
 
 export const shown = (value: Value, type: SqlType): Value => (value === null ? null : (type.shown?.(value) ?? value));
 
-const withoutZeros = (text: string): string => (text.includes('.') ? text.replace(/\.?(?<!0)0*$|\.0*$/, '') : text);
+const withoutZeros = (text: string): string => (text.includes('.') ? text.replace(/\.0*$|(?<!0)0+$/, '') : text);
 
 /** Values are equal if their keys are. Earlier releases stored any text in any column. */
 export function keyOf(value: string, type: SqlType | undefined, dialect: Dialect): string {

@@ -1,3 +1,4 @@
+import { billSteps } from '../../linux/processes/step-budget.ts';
 import { bind, bindCondition, columnType } from './binder.ts';
 import { byCode } from './collation.ts';
 import { assigned } from './conversions.ts';
@@ -34,6 +35,8 @@ export class Writer {
   readonly #changes: Change[];
   readonly #isPostgres: boolean;
   readonly #bound = new Map<Check | Column, Expression>();
+  /** As the statement found them. */
+  readonly #counters = new Map<Table, number>();
   #rowNumber = 0;
 
   constructor(databases: Databases, changes: Change[], server: Server, checksForeignKeys: boolean) {
@@ -54,6 +57,11 @@ export class Writer {
   /** The file has a table's counter beside each change of a row, so this removes a row that no table has. */
   saveCounter(table: Table): void {
     this.apply({ kind: 'row', table, id: -1, before: undefined, after: undefined });
+  }
+
+  /** A real error uses numbers up. A limit of the simulator must not. */
+  restoreCounters(): void {
+    for (const [table, next] of this.#counters) table.next = next;
   }
 
   /** MySQL's messages count the rows of a statement. */
@@ -88,7 +96,10 @@ export class Writer {
 
   /** @param isListed the rows stand in the statement, so their number is known at its start */
   insert(table: Table, rows: readonly (() => Assignments)[], isListed: boolean): Row[] {
-    this.context.steps.spend(rows.length * INSERT_STEPS);
+    this.#counters.set(table, table.next);
+    // A dump lists a whole table in one statement, and must not run out of steps.
+    if (isListed) billSteps(rows.length * INSERT_STEPS);
+    else this.context.steps.spend(rows.length * INSERT_STEPS);
     if (!this.#isPostgres) return this.#insertInMysql(table, rows, isListed);
     return rows.map((compute) => {
       const given = compute();
