@@ -78,6 +78,7 @@ const CASES: Record<string, Manifest[]> = {
     }),
   ],
   'by-pod-ip': BROKEN_SHOP,
+  'path-changed': [deployment(), service(), routeOf('path-changed', '/shop')],
   'page-comes': [
     manifest('ConfigMap', 'site', { data: { 'home.html': 'hi' } }),
     deployment(
@@ -210,6 +211,13 @@ it.each([
   await runIn(namespace, 'web', 'rm /tmp/broken');
   expect(await request(`${namespace}.example/cgi-bin/orders`)).toContain('HTTP 200');
   for (const target of [route, 'service/web', 'deploy/web']) await said(namespace, target).toMatch(FORGOTTEN);
+});
+
+it('is past once the rule whose path the app lacked has got another path', async () => {
+  expect(await request('path-changed.example/shop')).toContain('HTTP 404');
+  await said('path-changed').toMatch(/^warning: .*latest request/);
+  await lab.apply('path-changed', routeOf('path-changed', '/'));
+  for (const target of ['ingress/web', 'service/web', 'deploy/web']) await said('path-changed', target).toMatch(PAST);
 });
 
 it('ends for a request to a Pod’s address when the same page works through the Service', async () => {

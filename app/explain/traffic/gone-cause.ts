@@ -6,7 +6,7 @@ import { refOf } from '../objects/object-source.ts';
 import { isReady } from '../objects/pods.ts';
 import { tcpPorts } from '../objects/routes.ts';
 import { nodeAddress } from '../request/hops.ts';
-import type { HttpRule, WeightedBackend } from '../request/http-rules.ts';
+import { plainPath, type HttpRule, type WeightedBackend } from '../request/http-rules.ts';
 import { INTERNET } from '../request/source.ts';
 import { causeInLog } from '../why/causes/log-causes.ts';
 import { outdatedBalancer } from '../why/causes/outdated-balancer.ts';
@@ -34,10 +34,16 @@ export function causeGoneTest(outcome: Outcome, answer: FailedAnswer | undefined
     const destination = destinationAt(entry.url, entry.address, entry.service, context);
     // The same request would now be the client's mistake.
     if (entry.rule ? !destination.rule : entry.service && !destination.port) return true;
+    if (hasLostItsRule(outcome, destination)) return true;
     if (!app) return wouldReachApp(outcome, destination, failedAt, context);
     if (entry.service && !leadsTo(app, destination, context)) return true;
     return [answer?.isCauseGone, isLoggedCauseGone].some((test) => test?.(context)) || reachesBackend(outcome, context);
   };
+}
+
+/** A 4xx counts only for a rule's own path. Once no rule has that path, the request would be the client's mistake. */
+function hasLostItsRule({ code = 0, entry }: Outcome, { rule }: Destination): boolean {
+  return code > 400 && code < 500 && rule !== undefined && plainPath(rule) !== entry.url.pathname;
 }
 
 /** The lines are kept, because newer ones push them out of the log's end, and that repairs nothing. */

@@ -34,7 +34,10 @@ function faultFlag(object: KubeObject, fault: Finding): Flag {
   const chain = chainOf(fault);
   const isOwn = ({ object: about }: Finding): boolean =>
     about?.kind === object.kind && about?.name === object.metadata.name;
-  const caption = chain.find((one) => one.caption && (isOwn(one) || one.object?.kind === 'Pod'))?.caption;
+  // A NetworkPolicy or a ConfigMap has no symptom of its own. Its fault is that another object fails.
+  const victim = !isOwn(fault) && isOwn(rootOf(fault)) ? fault.object : undefined;
+  const symptom = chain.find((one) => one.caption && (isOwn(one) || one.object?.kind === 'Pod'));
+  const caption = victim ? `breaks ${victim.name}` : symptom?.caption;
   const isWaiting = verdictOf(fault) === 'waiting';
   return {
     object: refOf(object),
