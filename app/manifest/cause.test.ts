@@ -17,6 +17,8 @@ const root = object({
   spec: object({
     priority: { type: 'integer' },
     groups: { type: 'array', items: string },
+    secret: object({ secretName: string }),
+    configMap: object({ name: string }),
     containers: { type: 'array', items: object({ name: string, image: string }, ['name']) },
   }),
 });
@@ -91,6 +93,11 @@ test('a field in the wrong place is blamed itself, wherever it is and however it
       if (error) expect(error, text).toEqual({ line: index + 1, message: expect.stringContaining('"priority"') });
     }
   }
+});
+
+test('no line is called missing that would take the fields of the key above it', async () => {
+  const error = await firstError(`${POD}  secret:\n    name: letter\n`);
+  expect(error).toEqual({ line: 14, message: expect.stringContaining('Did you mean "secretName"?') });
 });
 
 test('a field in its place with a wrong value is not sent elsewhere', async () => {

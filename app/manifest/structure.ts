@@ -46,6 +46,10 @@ async function gapsOf(rows: readonly Row[], schemas: SchemaSource): Promise<numb
   return problems.some(({ severity }) => severity === 'error') ? Infinity : problems.length;
 }
 
+/** A key that is inserted beside another, and takes its fields, repairs nothing. */
+const isEmptiedBy = (indent: number, above: Row | undefined): boolean =>
+  above !== undefined && above.text.trimEnd().endsWith(':') && keyColumn(above) >= indent;
+
 async function missingParent({ rows, near, reported, pathsOf, schemas }: Trial): Promise<TextMistake | undefined> {
   const step = usualStep(rows);
   const repairs: (TextMistake & { gaps: number })[] = [];
@@ -57,7 +61,7 @@ async function missingParent({ rows, near, reported, pathsOf, schemas }: Trial):
     const parents = pathsOf(keyOf(row)).flatMap((path) => path.split('.').at(-2) ?? []);
     const indents = row.text.startsWith('-') ? [row.indent, row.indent - step] : [row.indent - step];
     for (const parent of new Set(parents.length > 0 ? parents : FREE_MAPS)) {
-      for (const indent of indents.filter((one) => one >= 0)) {
+      for (const indent of indents.filter((one) => one >= 0 && !isEmptiedBy(one, rows[index - 1]))) {
         const gaps = await gapsOf(rows.toSpliced(index, 0, { ...row, indent, text: `${parent}:` }), schemas);
         const place = indent === 0 ? 'with no indentation' : `indented by ${indent} spaces`;
         repairs.push({
