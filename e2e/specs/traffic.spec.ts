@@ -80,7 +80,7 @@ test(
     );
     await shows('selector', 'team=ops matches 1 object');
     await expect(view.locator('.lit')).toHaveText(['team=ops']);
-    await view.getByRole('button', { name: /^Service web/ }).click();
+    await view.getByRole('button', { name: /^Service web,/ }).click();
     await shows('selected', 'app=web matches 3 Pods');
 
     await page.getByRole('tab', { name: 'Cluster' }).click();
