@@ -15,6 +15,8 @@ const OPTIONAL_PACKAGES = {
   '/usr/bin/fish': 'fish',
   '/usr/bin/tmux': 'tmux',
   '/usr/bin/screen': 'screen',
+  '/usr/bin/vim': 'vim',
+  '/usr/bin/direnv': 'direnv',
 };
 
 export const unitTests = () =>
