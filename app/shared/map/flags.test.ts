@@ -47,6 +47,13 @@ it.each([
   expect(tones.includes('bad')).toBe(state === 'failed');
 });
 
+it('writes in red that a Pod is stuck terminating', () => {
+  const stuck = clusterOf(2, [replica('web', 1, 1, { deleting: true, status: 'Terminating' })]);
+  const { scene, pod } = draw(stuck, 'bad');
+  expect(legibilityProblems(scene)).toEqual([]);
+  expect(pod.texts).toContainEqual(expect.objectContaining({ text: 'Terminating', tone: 'bad' }));
+});
+
 it('speaks a flag, and leaves the line under the map alone', () => {
   const { pod, flags } = draw(ready, 'warning');
   expect(pod.label).toMatch(/brief.*It cannot reach db\.$/);

@@ -47,7 +47,10 @@ export function drawPods(sheet: Sheet): void {
     const own = told ? { ...notes.get(pod.id)!, first: [told], usual: [] } : notes.get(pod.id)!;
     const plain = captionsOf(pod, { wait, mark }, isStandIn ? { ...own, usual: ['stand-in'] } : own, sheet);
     const tone = textToneOf(state);
-    const usual = flag ? plain.map((one) => (isOfStatus(one) ? { ...one, tone } : one)) : plain;
+    // Terminating is otherwise written quietly, and always comes first.
+    const isStatus = (one: Caption, index: number): boolean =>
+      isOfStatus(one) || (index === 0 && pod.health === 'terminating');
+    const usual = flag ? plain.map((one, index) => (isStatus(one, index) ? inTone(one, tone) : one)) : plain;
     const brief = mark ? undefined : briefOf(pod.health, flag);
     // What an overlay or a step says of the Pod comes before a warning.
     const place = state !== 'failed' && (sheet.captions.has(pod.id) || told) ? 1 : 0;
@@ -89,6 +92,13 @@ export function drawPods(sheet: Sheet): void {
     });
   }
 }
+
+/** A failure always has a word that fits. */
+const inTone = (caption: Caption, tone: Caption['tone']): Caption => ({
+  ...caption,
+  wordings: tone === 'bad' ? [...caption.wordings, 'fails'] : caption.wordings,
+  tone,
+});
 
 const isOfStatus = ({ tone }: Caption): boolean => tone === 'pending' || tone === 'bad';
 
