@@ -152,7 +152,7 @@ it('says how much a Pod needs and a node has', async () => {
 
 it('marks an object as unhealthy only from the hop on at which it was', async () => {
   const problemsAt = ({ stored }) =>
-    diagnosePast(new PastObjects(stored), 'sim').problems.map(({ object }) => `${object.kind} ${object.name}`);
+    diagnosePast(new PastObjects(stored), 'sim').flags.map(({ object }) => `${object.kind} ${object.name}`);
   const failing = (await golden('missing-image')).map(problemsAt);
   expect(failing[2]).toEqual([]);
   expect(failing.at(-1)).toEqual(['Pod web']);

@@ -9,6 +9,7 @@ import { Bench } from './bench.ts';
 import { feedbackSummary } from './feedback-jobs.ts';
 import { saysMoreThan, toldInStep, wordingProblems } from './feedback.ts';
 import { simulated } from './ground.ts';
+import { catchUp } from './sweep/speakers.ts';
 
 let bench: Bench;
 beforeEach(() => (bench = new Bench({ tools: '', labCommand: '', runtime: '' }, simulated)).start());
@@ -112,6 +113,8 @@ test('a switch that was pressed in place of the right one is named', async () =>
   await told();
   await stop('kube-proxy/worker-1');
   expect(await told()).toEqual(['`kube-scheduler` is running. `kube-proxy/worker-1` is stopped now.']);
+  // The object cache has just begun to fill, and its watches must be open before they can be closed.
+  await catchUp(bench);
 });
 
 test.each([

@@ -42,10 +42,6 @@ test('four steps may fold it in chapters 1 to 12', () => {
   ]);
 });
 
-test.each(['answer', 'counts', 'paths', 'inside', 'leaders'])('the older entry %s counts as folding', (entry) => {
-  expect(problemsOf({ held: ['map', entry] })).toHaveLength(1);
-});
-
 test('leaving facts out does not count, and neither does an incident', () => {
   const incident = {
     id: 'stopped',

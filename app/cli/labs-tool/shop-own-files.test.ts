@@ -53,5 +53,5 @@ test('the planned outage is not blamed on a file that was created', { timeout: 1
   expect(grade()?.unapplied).toBeUndefined();
 
   await bench.play(step.solve.slice(0, 1));
-  expect(grade()?.unapplied).toMatch(/`deploy\/shop.yaml` differs.*livenessProbe/);
+  expect(grade()?.unapplied).toMatch(/`deploy\/shop.yaml` differs.*kubectl apply -f/);
 });
