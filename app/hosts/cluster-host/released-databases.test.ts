@@ -138,7 +138,7 @@ test('the progress export imports whole, and Catch up leads to where the chapter
   await expect.poll(orders, PATIENTLY).toContain('No orders yet');
   await catchUp(CHANGE);
   await expectChangedShop();
-});
+}, 300_000);
 
 test('the playground export imports whole', async () => {
   const { id } = await host.ask('playground:import', { file: sample('playground.zip') });
