@@ -122,6 +122,33 @@ describe('a cluster whose machines were switched off', () => {
     expect(new Set([...before, ...web].map(({ metadata }) => metadata.uid)).size).toBe(before.length + 2);
     await second.close();
   }, 120_000);
+
+  it('leaves the files alone that a command wrote when it really started', async () => {
+    const timeline = new Timeline({ startAt: START });
+    const first = await SimCluster.create({ ...options, timeline });
+    await first.clock.advance(20_000);
+    const script = `cd /tmp; echo first > page; echo start >> starts; cp /etc/hostname copy; echo a > gone; echo b >> gone
+      while true; do sleep 20; echo tick; done > ticks`;
+    await create(first, '/api/v1/namespaces/default/pods', {
+      metadata: { name: 'writer' },
+      spec: { containers: [{ name: 'main', image: 'busybox:1.36', command: ['sh', '-c', script] }] },
+    });
+    await first.clock.advance(35_000);
+    const run = async (cluster: SimCluster, line: string): Promise<string> => {
+      const pod = (await podsOf(cluster)).find(({ metadata }) => metadata.name === 'writer')!;
+      const output = shell(cluster, pod, `cd /tmp; ${line}`);
+      await cluster.clock.advance(10);
+      return output;
+    };
+    await run(first, 'echo edited | tee page > copy; rm gone');
+    await first.close();
+
+    const second = await SimCluster.create({ ...options, timeline, startAt: first.clock.now() });
+    await second.whenReady();
+    await second.clock.advance(25_000);
+    expect(await run(second, 'cat page copy starts gone ticks')).toBe('edited\nedited\nstart\na\nb\ntick\ntick\n');
+    await second.close();
+  }, 120_000);
 });
 
 describe('a moment of the history since which the disks were not saved', () => {

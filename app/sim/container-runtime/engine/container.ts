@@ -384,6 +384,7 @@ export class Container {
       files: this.files,
       network: this.#network,
       appRecord: undefined,
+      isRepeatingStart: undefined,
       spawn: (argv, options) => spawn(world, argv, options),
       find: (argv, options) => findProgram(world, argv, options),
     };
@@ -569,6 +570,8 @@ export class Container {
       cgroup: this.cgroup,
       startedAt: clock.now(),
       isResumed: this.#isResumed,
+      // With the clock paused, that instant can last while the learner types into an attached shell.
+      isRepeatingStart: this.#isResumed && !this.config.stdin ? () => clock.now() === world.startedAt : undefined,
       memory: this.#options.memory,
       pids: this.pids,
       processes: this.#processes,

@@ -524,6 +524,8 @@ export class OpenFile {
   position: number;
   /** Opened from a login that the learner opened. */
   isLearners = false;
+  /** While this is true, what is written is dropped. */
+  isMuted: (() => boolean) | undefined;
 
   constructor(node: FileNode | DeviceNode, parent: DirectoryNode, position: number) {
     this.node = node;
@@ -533,6 +535,7 @@ export class OpenFile {
 
   /** Throws ENOSPC when the bytes do not fit; what fits is written. */
   write(bytes: Uint8Array): void {
+    if (this.isMuted?.()) return;
     const { node } = this;
     if (node instanceof BlockNode) return this.#writeBlocks(node.file, bytes);
     if (node instanceof DeviceNode) return node.write?.(bytes);

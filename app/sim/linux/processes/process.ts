@@ -82,6 +82,8 @@ export interface ContainerWorld {
   readonly startedAt: number;
   /** The simulator started again. For the cluster, the container has been running all along. */
   readonly isResumed?: boolean;
+  /** True in the first instant of a resumed command, which does again what it did when it really started. */
+  readonly isRepeatingStart?: (() => boolean) | undefined;
   /** Absent on the node itself. Programs use it through `keepMemory`. */
   readonly memory?: ContainerMemory | undefined;
   readonly pids: PidNamespace;

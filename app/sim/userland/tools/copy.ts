@@ -1,6 +1,7 @@
 import { baseOf, FileError, join } from '../../linux/filesystem/filesystem.ts';
 import { normalize } from '../../linux/filesystem/path.ts';
 import type { Process } from '../../linux/processes/process.ts';
+import { openUnlessRepeated } from '../../linux/processes/resumed-start.ts';
 import { agrees, guarded, lastOf, missing, there } from './file-operation.ts';
 import { isBusybox, isDirectory, resolvePath, toolName } from './input.ts';
 import { tool } from './options.ts';
@@ -105,7 +106,7 @@ async function copyTree(process: Process, pair: Pair, options: CopyFlags): Promi
       return;
     }
     const bytes = files.read(from);
-    files.openForWrite(to, 'truncate', 0o666).write(bytes);
+    openUnlessRepeated(process, to, 'truncate').write(bytes);
     if (isNew || options.preserve)
       files.changeMode(to, options.preserve ? stat.mode : stat.mode & ~files.umask & 0o777);
     if (!options.preserve) return;
