@@ -54,6 +54,12 @@ describe('advice on a missing object', () => {
     expect((await hints([runs], objects))[0]).toContain(expected);
   });
 
+  it('does not blame an attempt in a namespace that is being deleted', async () => {
+    const leaving = { kind: 'Namespace', metadata: { name: 'stagin', deletionTimestamp: '2026-01-01T00:00:00Z' } };
+    const attempts = [object('Deployment', 'docs', 'stagin'), object('Deployment', 'docs', 'default')];
+    expect((await hints([runs], [staging, leaving as never, ...attempts]))[0]).toContain('is in namespace `default`');
+  });
+
   it('does not blame what was there when the step began', async () => {
     const objects = [staging, object('Deployment', 'docs', 'default')];
     const [atStart] = await hints([runs], objects);

@@ -31,7 +31,13 @@ export async function findSubjectProblem(subject: Subject, list: ListKind): Prom
   const found = all.find((object) => isHere(object) && isNamed(object));
   if (found) return { nearMisses: kind === 'Pod' && name ? await unknownNode(found as Pod, list) : [] };
 
-  const namespaces = (await list('Namespace')).map(({ metadata }) => metadata.name);
+  const listed = await list('Namespace');
+  const namespaces = listed.map(({ metadata }) => metadata.name);
+  // The learner has already removed that attempt.
+  const isLeaving = (object: KubeObject): boolean =>
+    [object, listed.find(({ metadata }) => metadata.name === object.metadata.namespace)].some(
+      (one) => one?.metadata.deletionTimestamp,
+    );
   const lacksNamespace = namespace !== undefined && !namespaces.includes(namespace);
   const likeNamespace = (other: string): boolean =>
     closest(namespace!, [other]) === other || other.slice(0, 4) === namespace!.slice(0, 4);
@@ -41,7 +47,7 @@ export async function findSubjectProblem(subject: Subject, list: ListKind): Prom
       .filter((other) => lacksNamespace && likeNamespace(other))
       .map((other) => `There is a namespace \`${other}\`, but this step needs \`${namespace}\`.`),
     ...all
-      .filter(isNamed)
+      .filter((object) => isNamed(object) && !isLeaving(object))
       .map(
         ({ metadata }) =>
           `${kind} \`${metadata.name}\` is in namespace \`${metadata.namespace}\`. It belongs in \`${namespace}\`.`,

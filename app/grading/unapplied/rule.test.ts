@@ -155,6 +155,14 @@ describe('of several files for one object', () => {
     expect(await named(READS_WEB)).toBe('m.yaml');
   });
 
+  test("a backup is not named when the step's own file has misspelt the name", async () => {
+    save('backup.yaml', settings('fast'));
+    save('web.yaml', settings('fast', 'wbe'));
+    apply(settings('fast', 'wbe'));
+    expect(await named(READS_WEB, APPLY_WEB)).toBeUndefined();
+    expect(await named(READS_WEB)).toBe('backup.yaml');
+  });
+
   test('none is named once that one is applied', async () => {
     save('old.yaml', settings('old'));
     save('web.yaml', settings('new'));

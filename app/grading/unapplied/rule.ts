@@ -70,6 +70,13 @@ function isSuperseded(standing: Standing, { standings }: Inquiry): boolean {
   });
 }
 
+/** The step's own file has an object of this kind that no check is about. That is the attempt, perhaps with a wrong name. */
+function isBesideAttempt({ file, definition }: Standing, inquiry: Inquiry): boolean {
+  const isAttempt = (one: Standing): boolean =>
+    one.file.isOwn && one.file.isEdited && one.definition.object.kind === definition.object.kind;
+  return !file.sending && inquiry.standings.some((one) => isAttempt(one) && !checkOf(one, inquiry));
+}
+
 /** The solution first applies another file, whose objects are still missing. The order can matter, as for a PriorityClass. */
 function comesLater({ sending }: Candidate, { uses: { sendings }, standings }: Inquiry): boolean {
   const before = sending ? sendings.slice(0, sendings.indexOf(sending)) : [];
@@ -83,6 +90,7 @@ export function isReason(standing: Standing, inquiry: Inquiry): boolean {
   // Finding the flag can be the exercise, and a check's own advice tells of an object that is only in another namespace.
   if (!live && appliedIn && !file.sending?.isDeclared) return false;
   if (isSuperseded(standing, inquiry) || (!file.isEdited && comesLater(file, inquiry))) return false;
+  if (isBesideAttempt(standing, inquiry)) return false;
   if (!live && [...inquiry.failing.keys()].some(([check]) => defines(standing, subjectOf(check)))) return true;
   // It may be the backup of an object that was then deleted on purpose.
   if (!live && isExport(standing)) return false;
