@@ -9,11 +9,14 @@ import { refOf } from '../objects/object-source.ts';
 import { faultBehind } from './causes/backend-faults.ts';
 import { awaitsNextTry, chainOf, rootOf, type Finding } from './finding.ts';
 import type { Investigation } from './investigation.ts';
+import { isEarlierFailedRun } from './lifetime/earlier-runs.ts';
 import { notesOn } from './notes.ts';
 import { plainText, toldAsOne } from './words.ts';
 
 /** Of the cluster's own objects, only these are worth the time of every poll. */
 const SYSTEM_KINDS = ['Pod', 'ReplicaSet', 'Deployment', 'DaemonSet', 'StatefulSet', 'Service'];
+
+const EARLIER_RUN = 'This run failed, and a later one has succeeded.';
 
 /** What Why answers about an object: its own failure, or that of a Pod that it sends requests to. */
 export function faultOf(object: Stored<KubeObject>, context: Investigation): Finding | undefined {
@@ -62,6 +65,8 @@ function contradictsStatus(object: Stored<KubeObject>, progress: Finding, contex
 }
 
 function flagOf(object: Stored<KubeObject>, context: Investigation): Flag | undefined {
+  if (isEarlierFailedRun(object, context))
+    return { object: refOf(object), tone: 'waiting', brief: 'failed earlier', summary: EARLIER_RUN };
   const fault = faultOf(object, context);
   if (!fault) {
     const warnings = notesOn(object, context).filter(isWarning);

@@ -29,3 +29,18 @@ test.each([
   const { causes } = await whyAbout([autoscaler, target, objectOf('StatefulSet', 'cache'), ...pods]);
   expect(causes.at(-1)?.summary).toContain(words);
 });
+
+test.each([
+  [1, true],
+  [0, false],
+])('with %i ready Pods, an autoscaler whose target has a fault is healthy: %s', async (readyReplicas, healthy) => {
+  const working = { ...autoscaler, status: {} };
+  const failure = { type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message: 'refused' };
+  const crashed = podOf('web', {
+    container: requests,
+    metadata: ownedBy('ReplicaSet', 'web'),
+    status: { ready: false, restartCount: 5, state: { waiting: { reason: 'CrashLoopBackOff' } } },
+  });
+  const faulty = { ...target, status: { readyReplicas, conditions: [failure] } };
+  expect((await whyAbout([working, faulty, crashed])).healthy).toBe(healthy);
+});

@@ -1,5 +1,12 @@
 import { hasPodLevelRequests, measuredContainers } from '../../../base/k8s/utilization-requests.ts';
-import type { KubeObject, Pod, PodSpec, Stored, V2HorizontalPodAutoscaler } from '../../../contracts/k8s/index.ts';
+import type {
+  Deployment,
+  KubeObject,
+  Pod,
+  PodSpec,
+  Stored,
+  V2HorizontalPodAutoscaler,
+} from '../../../contracts/k8s/index.ts';
 import { conditionsOf, formatCondition, type StatusCondition } from '../../objects/conditions.ts';
 import { podTemplateOf } from '../../objects/pods.ts';
 import { selectorOf } from '../../objects/selectors.ts';
@@ -21,7 +28,8 @@ export const autoscalerAnalyzer: Analyzer<V2HorizontalPodAutoscaler> = {
     const ref = { kind, name, namespace: autoscaler.metadata.namespace };
     const target = context.objects.get(ref);
     const failed = conditionsOf(autoscaler).find(({ type, status }) => type !== 'ScalingLimited' && status === 'False');
-    const ofTarget = target && faultOnly(context.diagnose(target));
+    // An app that only answers badly can be measured and scaled all the same.
+    const ofTarget = target && (failed ?? lacksReadyPods(target)) ? faultOnly(context.diagnose(target)) : undefined;
     const because =
       context.missing(ref) ??
       cannotMeasure(autoscaler, target, context) ??
@@ -35,6 +43,11 @@ export const autoscalerAnalyzer: Analyzer<V2HorizontalPodAutoscaler> = {
     return about(autoscaler, `${named(autoscaler)} cannot scale ${kind} ${name}.`, { because, evidence, isNote });
   },
 };
+
+function lacksReadyPods(target: KubeObject): boolean {
+  const { spec, status } = target as Deployment;
+  return (status?.readyReplicas ?? 0) < Math.max(spec?.replicas ?? 1, status?.replicas ?? 0);
+}
 
 /** What keeps an autoscaler from working, however healthy its target is. */
 export function cannotMeasure(
