@@ -39,6 +39,8 @@ describe.skipIf(process.platform === 'win32')('the saved lines of a terminal', (
     [[`KUBECONFIG=work ${SECRET}`]],
     [[`${SECRET} --kubeconfig ./work`]],
     [[`${SECRET} --context=work`]],
+    [[`KUBECONFIG=work ${SECRET}; kubectl config current-context`]],
+    [[`${SECRET} sudo kubectl --kubeconfig work config view`]],
     [[`cp work "$KUBECONFIG"; ${SECRET}`, 'cp jane "$KUBECONFIG"']],
   ])('leave out %j, and keep what stands around it', async (lines) => {
     for (const line of [...lines, "echo af''ter"]) await shell.run(line);

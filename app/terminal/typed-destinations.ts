@@ -1,6 +1,7 @@
 import type { Destination } from './other-cluster.ts';
 
-const WRAPPED_TOOL = /(?:^|[\s;&|(])(?:kubectl|k|helm)\s/;
+/** A command that starts a wrapper, perhaps after some variables. `sudo kubectl` can pass it by. */
+const WRAPPED_COMMAND = /^\s*(?:\w+=\S*\s+)*(?:kubectl|k|helm)\s/;
 const KUBECONFIG = /(?:KUBECONFIG\s*\+?=\s*|--kubeconfig[= ]+|\bset(?: +-\S+)* +KUBECONFIG +)["']?([^\s;"']*)/gi;
 const CONTEXT = /(?:(?:--|--kube-|use-)context[= ]+|HELM_KUBECONTEXT\s*=\s*)["']?([^\s;"']*)/g;
 const SERVER =
@@ -11,8 +12,9 @@ const SERVER =
  * This is a guess, so it only keeps output from being saved.
  */
 export function typedDestinations(line: string, chosen: Destination, platform: string): Destination[] {
-  if (platform !== 'win32' && WRAPPED_TOOL.test(line)) return [];
-  const named = (pattern: RegExp): string[] => [...line.matchAll(pattern)].flatMap(([, value]) => value || []);
+  const commands = line.split(/[;&|(\n]/).filter((command) => platform === 'win32' || !WRAPPED_COMMAND.test(command));
+  const named = (pattern: RegExp): string[] =>
+    [...commands.join(';').matchAll(pattern)].flatMap(([, value]) => value || []);
   const kubeconfigs = named(KUBECONFIG);
   return [
     ...kubeconfigs.map((kubeconfig) => ({ ...chosen, kubeconfig })),
