@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { OrreryError } from '../../base/errors/index.ts';
 import { check as checkSchema } from '../../contracts/lab/chapter.ts';
 import { adviseOnFiles } from '../advice/unapplied-file.ts';
 import type { CheckContext } from '../checks/check.ts';
@@ -56,7 +57,10 @@ function apply(...manifests: Manifest[]): void {
 
 function contextOf(more: Partial<CheckContext> = {}): CheckContext {
   const client = {
-    resolveKind: (_version: unknown, kind: string) => ({ resource: kind, version: 'v1', namespaced: true }),
+    resolveKind(version: unknown, kind: string) {
+      if (version === 'removed/v1') throw new OrreryError('unknown-kind', `${kind} is not served`);
+      return { resource: kind, version: 'v1', namespaced: true };
+    },
     list: ({ resource }: { resource: string }) => ({ items: stored.filter(({ kind }) => kind === resource) }),
     raw: (_method: string, _path: string, { body }: { body: object }) =>
       refusal ? { code: 422, body: JSON.stringify({ message: refusal }) } : { code: 200, body: JSON.stringify(body) },
@@ -161,6 +165,13 @@ describe('of several files for one object', () => {
     apply(settings('fast', 'wbe'));
     expect(await named(READS_WEB, APPLY_WEB)).toBeUndefined();
     expect(await named(READS_WEB)).toBe('backup.yaml');
+  });
+
+  test('an older copy with an apiVersion that is not served is not named', async () => {
+    save('old.yaml', { ...settings('fast'), apiVersion: 'removed/v1' } as Manifest);
+    save('web.yaml', settings('fast'));
+    apply(settings('fast'));
+    expect(await named(READS_WEB)).toBeUndefined();
   });
 
   test('none is named once that one is applied', async () => {

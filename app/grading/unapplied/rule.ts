@@ -56,7 +56,8 @@ function isSuperseded(standing: Standing, { standings }: Inquiry): boolean {
   const isCopyOf = (one: Standing): boolean => isDeepStrictEqual(one.definition.object, definition.object);
   const rivals = standings
     .filter((one) => one.file !== file && !file.reading.uses?.includes(one.file.path))
-    .filter((one) => one.namespace === namespace || (!file.sending && isCopyOf(one)))
+    // With an apiVersion that is not served, an object has no namespace.
+    .filter((one) => one.namespace === namespace || !standing.resource || (!file.sending && isCopyOf(one)))
     .filter((one) => keyOf(one.definition.object) === keyOf(definition.object))
     // An export agrees with the cluster without having been applied.
     .filter((one) => !(isExport(one) && agrees(one)));
