@@ -297,6 +297,7 @@ export interface InsideCapability {
    * @param options.node where it starts; a worker if left out; `internet`: a machine outside the cluster, where there is one
    * @param options.pod `namespace/name`: from inside this Pod, with its own resolver, instead
    * @param options.silent leaves no trace: a check that looks by itself is not something that the learner did
+   * @param options.awaitsRules the simulator first lets kube-proxy write what it has received, which takes a second at most
    * @param options.isLabHttp the simulator reports it as an `OwnRequest`
    * @param options.onRecord called when the request has ended, well or badly, by a provider that sees its packets
    * @throws DialError and its like
@@ -308,6 +309,7 @@ export interface InsideCapability {
       pod?: string;
       timeoutMs?: number;
       silent?: boolean;
+      awaitsRules?: boolean;
       isLabHttp?: boolean;
       onRecord?: (record: RequestRecord) => void;
       headers?: Readonly<Record<string, string>>;

@@ -115,3 +115,22 @@ test('points are not added up across a change, although the round fails anyway',
   await bench.run.grader.gradeWork(goal, bench.run.context(), { isScored: true });
   expect(bench.run.grader.resultsOf(goal).get('quick')?.passed).toBe(false);
 });
+
+test('a request does not pass by the rules of a Service that has just changed', async () => {
+  await open({ cel: 'true' });
+  const { client } = bench.cluster;
+  const inDefault = (resource: string) => ({ group: '', version: 'v1', resource, namespace: 'default' });
+  const metadata = { name: 'web', labels: { app: 'web' } };
+  const containers = [{ name: 'web', image: 'nginx:1.27' }];
+  await client.create(inDefault('pods'), { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } });
+  const spec = { selector: metadata.labels, ports: [{ port: 80 }] };
+  await client.create(inDefault('services'), { apiVersion: 'v1', kind: 'Service', metadata, spec });
+  await bench.pass(20_000);
+  const answers = async () => (await runCheck({ http: { url: 'http://web.default' } }, bench.run.context())).passed;
+  expect(await answers()).toBe(true);
+
+  const patch = { kind: 'Service', metadata: { name: 'web' }, spec: { ports: [{ port: 80, targetPort: 81 }] } };
+  await act([{ patch }], bench.run.context());
+  await bench.pass(10);
+  expect(await answers()).toBe(false);
+});

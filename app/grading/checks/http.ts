@@ -85,6 +85,8 @@ const once: CheckType<'http'> = {
     try {
       const answer = await inside.get(url, {
         silent: true,
+        // The other checks read the new Service, so a request by the old rules would be about another state.
+        awaitsRules: true,
         onRecord: (recorded) => (record = recorded),
         ...(node ? { node } : {}),
         ...(pod ? { pod } : {}),

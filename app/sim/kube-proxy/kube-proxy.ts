@@ -113,6 +113,11 @@ export class KubeProxy implements Component {
     return this.#run !== undefined && this.#run.services.synced && this.#run.slices.synced;
   }
 
+  /** Until its rules show the changes that it has received. 0 if they do, or if it cannot write any. */
+  get rulesDueInMs(): number {
+    return this.synced ? this.#run!.runner.dueInMs : 0;
+  }
+
   #begin(name: string): void {
     const { transport, clock } = this.#options;
     const namespace = /^system:serviceaccount:([^:]+):/.exec(name)?.[1];

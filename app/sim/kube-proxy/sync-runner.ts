@@ -36,6 +36,11 @@ export class SyncRunner implements Disposable {
     this.#write = write;
   }
 
+  /** How long the changes that have arrived wait for their write. 0 if there are none. */
+  get dueInMs(): number {
+    return this.#timer ? this.#dueAt - this.#clock.now() : 0;
+  }
+
   request(): void {
     this.#writeIn(WRITE_MS);
   }

@@ -10,6 +10,8 @@ export function simInside(current: () => SimCluster, report: (request: PodReques
   return {
     get: async (url, options = {}) => {
       const sim = current();
+      const rulesDueInMs = options.awaitsRules ? Math.max(...sim.nodes.map((node) => node.kubeProxy.rulesDueInMs)) : 0;
+      if (rulesDueInMs > 0) await sim.clock.sleep(rulesDueInMs + 1);
       const { namespace, resolver } = await placeOf(sim, options);
       const capture = new Capture();
       const lookupCapture = new Capture();
