@@ -84,8 +84,8 @@
     <ChapterPage {reading} {outline} unfoldsAll={preferences.unfoldsAll} plan={preferences.plan}>
       {#snippet invitation()}
         <p class="invitation">
-          <strong>Do this chapter</strong> in <a href="index.html#the-app">the Orrery app</a>, which has its cluster and
-          its files:
+          <strong>Do this chapter</strong> in <a href="index.html#the-app">the Orrery app</a>, which has its files, a
+          terminal for its commands, and a cluster to watch:
           <code>orrery --open {reading.id}</code>
         </p>
       {/snippet}
