@@ -10,4 +10,5 @@ export function toneOf({ verdict, notes }: Pick<Diagnosis, 'verdict' | 'notes'>)
 }
 
 /** Whether Why has a fault or a warning to tell. */
-export const isAlarming = (tone: DiagnosisTone): tone is 'warning' | 'bad' => tone === 'warning' || tone === 'bad';
+export const isAlarming = (tone: DiagnosisTone | 'past'): tone is 'warning' | 'bad' =>
+  tone === 'warning' || tone === 'bad';

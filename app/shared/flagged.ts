@@ -3,7 +3,7 @@ import type { Flag } from '../contracts/explain/diagnosis.ts';
 import type { Health } from '../contracts/explain/health.ts';
 import { objectKey } from './diagram/object-key.ts';
 
-const HEALTH = { bad: 'failed', warning: 'warning', waiting: 'waiting' } as const;
+const HEALTH = { bad: 'failed', warning: 'warning', waiting: 'waiting', past: 'idle' } as const;
 
 export const flagsByKey = (flags: readonly Flag[] = []): Map<string, Flag> =>
   new Map(flags.map((flag) => [objectKey(flag.object), flag]));

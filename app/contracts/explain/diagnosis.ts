@@ -29,7 +29,8 @@ export type DiagnosisTone = 'good' | 'warning' | 'waiting' | 'bad';
 /** The tone of an object whose own status does not show it, with its warnings or its symptom. */
 export interface Flag {
   readonly object: ObjectRef;
-  readonly tone: Exclude<DiagnosisTone, 'good'>;
+  /** `past`: it failed, and a later run has succeeded. */
+  readonly tone: Exclude<DiagnosisTone, 'good'> | 'past';
   /** `request failed` */
   readonly brief: string;
   readonly summary: string;

@@ -26,9 +26,9 @@ const failedPodOf = (job: string) => ({
 });
 
 test.each([
-  ['a later run has succeeded', 3, 'failed', { failed: 'waiting', try: 'waiting' }],
+  ['a later run has succeeded', 3, 'failed', { failed: 'past', try: 'past' }],
   ['only an earlier run has succeeded', 1, 'failed', { failed: 'bad', try: 'bad' }],
-  ["the Pod's own Job has succeeded on a retry", 1, 'good', { failed: 'bad', try: 'waiting' }],
+  ["the Pod's own Job has succeeded on a retry", 1, 'good', { failed: 'bad', try: 'past' }],
 ])('a failed Job and Pod have these tones when %s', async (_, hour, owner, expected) => {
   const runs = [runAt('failed', 2, FAILED), runAt('good', hour, COMPLETE)];
   const { flags } = await whyOver([objectOf('CronJob', 'backup'), ...runs, failedPodOf(owner)]).tones();

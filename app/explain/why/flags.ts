@@ -66,7 +66,7 @@ function contradictsStatus(object: Stored<KubeObject>, progress: Finding, contex
 
 function flagOf(object: Stored<KubeObject>, context: Investigation): Flag | undefined {
   if (isEarlierFailedRun(object, context))
-    return { object: refOf(object), tone: 'waiting', brief: 'failed earlier', summary: EARLIER_RUN };
+    return { object: refOf(object), tone: 'past', brief: 'failed earlier', summary: EARLIER_RUN };
   const fault = faultOf(object, context);
   if (!fault) {
     const warnings = notesOn(object, context).filter(isWarning);

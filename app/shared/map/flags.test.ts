@@ -37,6 +37,7 @@ it.each([
   ['pending', 'bad', 'failed', false],
   ['failing', undefined, 'failed', false],
   ['failing', 'waiting', 'waiting', false],
+  ['failing', 'past', 'idle', false],
 ] as const)('draws a %s app with the flag %s as %s everywhere', (name, tone, state, saysBrief) => {
   const { scene, pod, card, slot, chip } = draw(CLUSTERS[name], tone);
   expect(legibilityProblems(scene)).toEqual([]);
