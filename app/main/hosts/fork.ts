@@ -1,5 +1,6 @@
 import { createInterface } from 'node:readline';
-import { utilityProcess } from 'electron';
+import { PassThrough, type Readable } from 'node:stream';
+import { utilityProcess, type UtilityProcess } from 'electron';
 import type { HostProcess } from '../../hosts/supervisor/supervisor.ts';
 import { appLog } from '../log/app-log.ts';
 import { copyToLog } from './host-log.ts';
@@ -25,8 +26,9 @@ export function forkHost(
   if (child.stdout) createInterface(child.stdout).on('line', (line) => console.log(line));
   // Standard error also carries what a process cannot report itself, such as running out of memory.
   if (child.stderr) {
-    copyToLog(child.stderr, serviceName, appLog());
-    createInterface(child.stderr).on('line', (line) => console.error(line));
+    const stderr = withLastWords(child, child.stderr);
+    copyToLog(stderr, serviceName, appLog());
+    createInterface(stderr).on('line', (line) => console.error(line));
   }
   child.on('exit', (code) => appLog()[code === 0 ? 'info' : 'error'](`${serviceName} ended with exit code ${code}`));
   return {
@@ -35,4 +37,14 @@ export function forkHost(
     onExit: (listener) => void child.on('exit', listener),
     kill: () => void child.kill(),
   };
+}
+
+/** At the exit, Electron removes every listener from a process's output, where the reason for a crash may still wait. */
+function withLastWords(child: UtilityProcess, output: NodeJS.ReadableStream): Readable {
+  const whole = new PassThrough();
+  const copy = (chunk: Buffer): void => void whole.write(chunk);
+  output.on('data', copy);
+  // A microtask would run too early when another listener restarts the host.
+  child.once('exit', () => process.nextTick(() => output.off('data', copy).on('data', copy)));
+  return whole;
 }
