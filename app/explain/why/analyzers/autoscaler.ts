@@ -12,6 +12,7 @@ import { podTemplateOf } from '../../objects/pods.ts';
 import { selectorOf } from '../../objects/selectors.ts';
 import { controllerDown } from '../causes/components.ts';
 import { scaledToZero } from '../causes/empty-selector.ts';
+import { rivalWriters } from '../causes/rival-writers.ts';
 import { about, faultOnly, firstFinding, rootOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -29,7 +30,8 @@ export const autoscalerAnalyzer: Analyzer<V2HorizontalPodAutoscaler> = {
     const target = context.objects.get(ref);
     const failed = conditionsOf(autoscaler).find(({ type, status }) => type !== 'ScalingLimited' && status === 'False');
     // An app that only answers badly can be measured and scaled all the same.
-    const ofTarget = target && (failed ?? lacksReadyPods(target)) ? faultOnly(context.diagnose(target)) : undefined;
+    const isHindered = target && (failed || lacksReadyPods(target) || rivalWriters(target, context, 'spec.replicas'));
+    const ofTarget = isHindered ? faultOnly(context.diagnose(target)) : undefined;
     const because =
       context.missing(ref) ??
       cannotMeasure(autoscaler, target, context) ??

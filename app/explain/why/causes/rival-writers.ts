@@ -33,9 +33,10 @@ const writerOf = ({ manager, kustomization }: Write): string =>
   [manager, kustomization?.namespace, kustomization?.name].join();
 const isByHand = ({ manager }: Write): boolean => /^(kubectl|helm$|orrery$)/.test(manager);
 
-/** Two writers that take turns at one field of an object, according to its stored versions. */
-export function rivalWriters(object: Stored<KubeObject>, context: Investigation): Finding | undefined {
-  const byField = [...groupBy(recentWrites(object, context), ({ path }) => path)];
+/** Two writers that take turns at `field`, or at any one field of an object, according to its stored versions. */
+export function rivalWriters(object: Stored<KubeObject>, context: Investigation, field?: string): Finding | undefined {
+  const writes = recentWrites(object, context).filter(({ path }) => field === undefined || path === field);
+  const byField = [...groupBy(writes, ({ path }) => path)];
   // A label says less than the field that changes with it.
   byField.sort(([one], [other]) => Number(one.startsWith('metadata')) - Number(other.startsWith('metadata')));
   return firstFinding(byField, ([, ofField]) => {
