@@ -2,13 +2,13 @@
 import type { Check } from '../../contracts/lab/index.ts';
 import type { CheckContext } from '../checks/check.ts';
 import type { Goal, StepFiles } from '../scene.ts';
-import { byLikelihood, candidatesAmong, type Candidate } from '../unapplied/candidates.ts';
+import { candidatesAmong, type Candidate } from '../unapplied/candidates.ts';
 import { concernsOf, type Failed } from '../unapplied/concerns.ts';
 import { flawOf, stateOf } from '../unapplied/examine.ts';
 import { fileUsesOf, isWithin, type FileUses } from '../unapplied/file-uses.ts';
 import { isUpgradePending } from '../unapplied/helm-files.ts';
 import { isPatchPending } from '../unapplied/patch-file.ts';
-import { checkOf, isReason, mayBeNamed, type Inquiry } from '../unapplied/rule.ts';
+import { checkOf, inOrderOfNaming, isReason, mayBeNamed, type Inquiry } from '../unapplied/rule.ts';
 import { standingsOf } from '../unapplied/standing.ts';
 import { applyCommand, EDIT_WAITS, notSaved, notSent, sentenceOn, type State } from '../unapplied/words.ts';
 import { writtenFiles, type WrittenFile } from '../unapplied/written-files.ts';
@@ -72,8 +72,8 @@ async function pendingManifest(
   const standings = (await Promise.all(ofFiles)).flat();
   const failing = new Map(open.map((failed, index) => [failed, concerns[index]!]));
   const inquiry = { ...stepFiles, uses, otherSteps: stepFiles.otherSteps.map(fileUsesOf), failing, standings };
-  candidates.sort((one, other) => Number(other.isEdited) - Number(one.isEdited) || byLikelihood(one, other));
-  for (const file of candidates.filter((one) => mayBeNamed(one, inquiry))) {
+  const nameable = candidates.filter((one) => mayBeNamed(one, inquiry));
+  for (const file of inOrderOfNaming(nameable, inquiry)) {
     const told = await adviceOn(file, inquiry, context);
     if (told) return told;
   }

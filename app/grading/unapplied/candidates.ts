@@ -57,9 +57,10 @@ async function kustomizationsAmong(
   });
 }
 
+export const rankOf = ({ isOwn, sending }: Candidate): number => Number(isOwn) + Number(sending !== undefined);
+
 /** Negative if the first is likelier to be meant: the step's own, one that it sends, or else the one saved last. */
 export function byLikelihood(one: Candidate, other: Candidate): number {
-  const rankOf = ({ isOwn, sending }: Candidate): number => Number(isOwn) + Number(sending !== undefined);
   const timeOf = ({ isUnsaved, savedAt = 0 }: Candidate): number => (isUnsaved ? Number.MAX_SAFE_INTEGER : savedAt);
   return rankOf(other) - rankOf(one) || timeOf(other) - timeOf(one) || Number(other.isEdited) - Number(one.isEdited);
 }

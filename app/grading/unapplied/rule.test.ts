@@ -96,6 +96,13 @@ describe('a file is named', () => {
     });
   });
 
+  test('for the first failing check, though the file for a later one was saved last', async () => {
+    save('settings.yaml', settings('fast'));
+    save('service.yaml', service('web'));
+    expect(await advice([READS_WEB, REQUESTS_WEB])).toMatchObject({ unappliedPath: 'settings.yaml' });
+    expect(await advice([REQUESTS_WEB, READS_WEB])).toMatchObject({ unappliedPath: 'service.yaml' });
+  });
+
   test("whatever it defines, if it is the step's own", async () => {
     save('web.yaml', settings('fast', 'other'));
     expect(await named(READS_WEB, APPLY_WEB)).toBe('web.yaml');

@@ -5,7 +5,7 @@ import { subjectOf, type Subject } from '../advice/subjects.ts';
 import { keyOf } from '../manifests/read-manifests.ts';
 import { lastApplied } from '../manifests/writers.ts';
 import type { StepFiles } from '../scene.ts';
-import { byLikelihood, type Candidate } from './candidates.ts';
+import { byLikelihood, rankOf, type Candidate } from './candidates.ts';
 import { isSubject, type Failed } from './concerns.ts';
 import { isWithin, type FileUses } from './file-uses.ts';
 import type { Standing } from './standing.ts';
@@ -30,6 +30,22 @@ const isExport = ({ definition }: Standing): boolean => definition.object.metada
 /** The first failing check that the object concerns. */
 export const checkOf = (standing: Standing, { failing }: Inquiry): Failed | undefined =>
   [...failing].find(([, subjects]) => subjects.some((subject) => defines(standing, subject)))?.[0];
+
+/** Of equal files, the one for the earlier check is named first, since later checks often depend on it. */
+export function inOrderOfNaming(files: readonly Candidate[], inquiry: Inquiry): Candidate[] {
+  const checks = [...inquiry.failing.keys()];
+  const placeOf = (file: Candidate): number => {
+    const concerned = inquiry.standings.filter((one) => one.file === file).map((one) => checkOf(one, inquiry));
+    return Math.min(checks.length, ...concerned.flatMap((check) => (check ? checks.indexOf(check) : [])));
+  };
+  return files.toSorted(
+    (one, other) =>
+      Number(other.isEdited) - Number(one.isEdited) ||
+      rankOf(other) - rankOf(one) ||
+      placeOf(one) - placeOf(other) ||
+      byLikelihood(one, other),
+  );
+}
 
 /** Whether applying the file could be the learner's job in this step at all. */
 export function mayBeNamed(file: Candidate, inquiry: Inquiry): boolean {
