@@ -152,7 +152,8 @@ const suites = chosen.map((suite) => ({ ...suite, budgetSeconds: budgetOf(suite.
 const hasTests = chosen.some((suite) => !STATIC.includes(suite));
 await bootstrap({ withTools: hasTests });
 // Unit tests and proofs are faster on Electron's runtime, so it comes first. The window's suite reports a failure here.
-const opensWindow = suites.some(({ name }) => name === 'window' || name === 'e2e');
+// Inside the kind rig, nothing can be downloaded.
+const opensWindow = suites.some(({ name }) => ['window', 'e2e', 'kind'].includes(name));
 const runtime = opensWindow && ensureRuntime({ display: true }).catch((error) => console.log(error.message));
 const cacheFolder = await testCacheFolder();
 prune(cacheFolder);
