@@ -71,3 +71,41 @@ it.each([
   await parts.refresh();
   expect(healthIn(parts.list(), 'kubelet/a')).toBe(health);
 });
+
+/** A worker that answers each survey with the next of `answers`: its output, and its exit code. */
+function workerAnswering(...answers: [string | Promise<string>, number][]) {
+  const worker = { name: 'a', role: 'worker', state: 'running' };
+  function exec() {
+    const [output, ExitCode] = answers.shift()!;
+    return { start: async () => [Buffer.from(await output)], inspect: () => ({ ExitCode }) };
+  }
+  const kind = { get: () => ({ nodes: [{ ...worker }] }), container: () => ({ exec }) } as unknown as KindProvider;
+  const parts = new NodeParts({ kind, name: 'test', clock: new RealClock(), onLook() {}, onTrouble: expect.fail });
+  onTestFinished(() => parts.dispose());
+  return { worker, parts };
+}
+
+it('does not take a power failure during a survey for a stopped kubelet', async () => {
+  // As on a real node: systemd ends first, so systemctl fails, and then the script is killed.
+  const { worker, parts } = workerAnswering(
+    ['on container-runtime\r\non kubelet\r\non kube-proxy', 0],
+    ['on container-runtime\r\noff kubelet', 137],
+  );
+  await parts.refresh();
+  const before = parts.list();
+  await parts.refresh();
+  expect(parts.list()).toEqual(before);
+  worker.state = 'stopped';
+  await parts.refresh();
+  expect(parts.switchedOff()).toEqual(['node/a']);
+});
+
+it('keeps a kubelet started when a slow survey from before the start ends', async () => {
+  const slow = Promise.withResolvers<string>();
+  const { parts } = workerAnswering([slow.promise, 0], ['on kubelet', 0]);
+  const earlier = parts.refresh();
+  await parts.refresh();
+  slow.resolve('off kubelet');
+  await earlier;
+  expect(parts.switchedOff()).toEqual([]);
+});

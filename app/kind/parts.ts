@@ -42,6 +42,8 @@ ${[...SYSTEMD_UNITS].map(([id, unit]) => `if active ${unit}; then echo "on ${id}
 ${findProxy()}
 [ -z "$p" ] || case "$(cut -d' ' -f3 "/proc/$p/stat")" in T) echo "off ${PROXY}";; *) echo "on ${PROXY}";; esac
 [ -n "$p" ] || echo "ended ${PROXY}"${SURVEY_LOGS}`;
+/** The exit code of a script that got SIGKILL, as all do when their node loses power. */
+const KILLED = 137;
 /** A static Pod may take half a minute to end. */
 const LONGEST_SWITCH_MS = 60_000;
 const SWITCH_LOOK_MS = 500;
@@ -55,6 +57,12 @@ const LONGEST_LOOK_MS = 15_000;
 interface Place {
   readonly node: string;
   readonly unit: string;
+}
+
+interface Survey extends KindClusterInfo {
+  readonly parts: readonly PartView[];
+  /** By id, for the components whose node answered. */
+  readonly wanted: ReadonlyMap<string, boolean>;
 }
 
 export interface NodePartsOptions {
@@ -153,10 +161,11 @@ export class NodeParts implements ComponentsCapability, Disposable {
   async refresh(): Promise<void> {
     const look = ++this.#looksBegun;
     // A machine may go off between the list and the question, and so may the engine: another list says so in plain words.
-    const { nodes, loadBalancer, parts } = await this.#survey().catch(() => this.#survey());
+    const { nodes, loadBalancer, parts, wanted } = await this.#survey().catch(() => this.#survey());
     // A slow look that began before a switch would undo what a later one has seen.
     if (this.#isDisposed || look < this.#lookShown) return;
     this.#lookShown = look;
+    for (const [id, isWanted] of wanted) this.#isWanted.set(id, isWanted);
     for (const node of nodes) this.#isWanted.set(`${MACHINE}/${node.name}`, node.state === 'running');
     for (const node of nodes) this.#places.set(`${MACHINE}/${node.name}`, { node: node.name, unit: MACHINE });
     if (loadBalancer) {
@@ -181,19 +190,20 @@ export class NodeParts implements ComponentsCapability, Disposable {
     this.#served = { runs, since: isServed ? since : Infinity };
   }
 
-  async #survey(): Promise<KindClusterInfo & { readonly parts: readonly PartView[] }> {
+  async #survey(): Promise<Survey> {
     const { kind, name } = this.#options;
     const cluster = await kind.get(name);
     const hasInstances = controlPlanesOf(cluster).length > 1;
+    const wanted = new Map<string, boolean>();
     const byNode = await Promise.all(
       cluster.nodes.map(async (node) => [
         containerPart(`${MACHINE}/${node.name}`, node),
-        ...(await this.#partsOn(node, hasInstances)),
+        ...(await this.#partsOn(node, hasInstances, wanted)),
       ]),
     );
     const parts = byNode.flat();
     if (cluster.loadBalancer) parts.unshift(containerPart(LOAD_BALANCER, cluster.loadBalancer));
-    return { ...cluster, parts: [...groupsOf(parts), ...parts] };
+    return { ...cluster, parts: [...groupsOf(parts), ...parts], wanted };
   }
 
   dispose(): void {
@@ -227,13 +237,18 @@ export class NodeParts implements ComponentsCapability, Disposable {
   }
 
   /** What runs on a machine is asked there; on one that is off or frozen nothing runs of what was seen before. */
-  async #partsOn({ name: node, role, state }: KindNode, hasInstances: boolean): Promise<PartView[]> {
-    if (state !== 'running') {
-      const known = [...this.#places].filter(([, place]) => place.node === node && place.unit !== MACHINE);
-      return known.map(([id]) => ({ id, running: false, isNodeOff: true, now: `${node} is ${NOW[state]}` }));
-    }
+  async #partsOn(
+    { name: node, role, state }: KindNode,
+    hasInstances: boolean,
+    wanted: Map<string, boolean>,
+  ): Promise<PartView[]> {
+    const known = [...this.#places].flatMap(([id, place]) => (place.node === node && place.unit !== MACHINE ? id : []));
+    if (state !== 'running')
+      return known.map((id) => ({ id, running: false, isNodeOff: true, now: `${node} is ${NOW[state]}` }));
     const script = hasInstances && role === 'control-plane' ? SURVEY + SURVEY_ROLES : SURVEY;
-    const output = await this.#outputOf(script, node);
+    const { code, output } = await this.#run(script, node);
+    // systemd ends before the script does, so its last lines may call a running unit off.
+    if (code === KILLED) return this.#parts.filter(({ id }) => known.includes(id));
     const logs = new ComponentLogs(output);
     this.#logs.set(node, logs);
     return output.split('\n').flatMap((line): PartView[] => {
@@ -248,7 +263,7 @@ export class NodeParts implements ComponentsCapability, Disposable {
       const id = isOnEveryNode || hasInstances ? `${unit}/${node}` : unit;
       if (!this.#places.has(id)) this.#places.set(id, { node, unit });
       const isWanted = power !== 'off' && power !== 'missing';
-      this.#isWanted.set(id, isWanted);
+      wanted.set(id, isWanted);
       const running = CONTROL_PLANE_PODS.includes(unit) ? alive !== undefined : power === 'on' && !isLooping;
       const own = roleIn(output, unit) ?? (!hasInstances && logs.awaitsLease(unit) ? 'standby' : undefined);
       if (running) return [{ id, running, now: isWanted ? (own ?? 'running') : 'stopping', ...(own && { role: own }) }];
@@ -260,7 +275,7 @@ export class NodeParts implements ComponentsCapability, Disposable {
   }
 
   /** @throws if the node is paused meanwhile, which freezes the script too */
-  async #outputOf(script: string, node: string): Promise<string> {
+  async #run(script: string, node: string): ReturnType<typeof execute> {
     const { kind, clock } = this.#options;
     const container = kind.container(node);
     const done = new AbortController();
@@ -269,10 +284,7 @@ export class NodeParts implements ComponentsCapability, Disposable {
       while (!(await container.inspect()).State.Paused);
       throw new Error(`${node} is ${NOW.paused}.`);
     };
-    const { output } = await Promise.race([execute(container, ['sh', '-c', script]), paused()]).finally(() =>
-      done.abort(),
-    );
-    return output;
+    return Promise.race([execute(container, ['sh', '-c', script]), paused()]).finally(() => done.abort());
   }
 
   #switch(id: string, on: boolean, offFolder?: string): void {
