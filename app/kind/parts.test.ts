@@ -101,11 +101,12 @@ it('does not take a power failure during a survey for a stopped kubelet', async 
 });
 
 it('keeps a kubelet started when a slow survey from before the start ends', async () => {
-  const slow = Promise.withResolvers<string>();
-  const { parts } = workerAnswering([slow.promise, 0], ['on kubelet', 0]);
+  let endSurvey!: (output: string) => void;
+  const slow = new Promise<string>((resolve) => (endSurvey = resolve));
+  const { parts } = workerAnswering([slow, 0], ['on kubelet', 0]);
   const earlier = parts.refresh();
   await parts.refresh();
-  slow.resolve('off kubelet');
+  endSurvey('off kubelet');
   await earlier;
   expect(parts.switchedOff()).toEqual([]);
 });
