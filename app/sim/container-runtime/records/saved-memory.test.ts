@@ -65,6 +65,13 @@ it('stores little for each of 10,000 writes to one list, even with an entry afte
   expect(sizes.reduce((sum, size) => sum + size) / 10_000).toBeLessThan(400);
 });
 
+it('applies no change twice when the whole state is stored again within one entry', () => {
+  const timeline = new Timeline({ startAt: 0 });
+  const program = startProgram(openNode(timeline));
+  for (let number = 0; number < 3_000; number++) program.add(`item-${number}`);
+  expect(startProgram(openNode(timeline)).list).toEqual(program.list);
+});
+
 it('forgets the memory of a process that has ended', async () => {
   const timeline = new Timeline({ startAt: 0 });
   const saved = openNode(timeline);
