@@ -59,19 +59,15 @@ function parse(process: Process): Settings | string {
     words: [],
   };
   const args = process.argv.slice(1);
+  let password: string | undefined;
+  let warnsOfPassword = true;
   const valued: Readonly<Record<string, (value: string) => void>> = {
     '-h': (value) => (settings.host = value),
     '-p': (value) => (settings.port = leadingInteger(value)),
     '-n': (value) => (settings.database = leadingInteger(value)),
     '-r': (value) => (settings.repeats = leadingInteger(value) < 0 ? Infinity : leadingInteger(value)),
     '-i': (value) => (settings.intervalMs = (Number.parseFloat(value) || 0) * 1000),
-    '-a': (value) => {
-      settings.password = value;
-      if (!args.includes('--no-auth-warning'))
-        process.error(
-          "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
-        );
-    },
+    '-a': (value) => (password = value),
   };
   while (args[0]?.startsWith('-')) {
     const option = args.shift()!;
@@ -81,11 +77,16 @@ function parse(process: Process): Settings | string {
     else if (option === '-e') settings.failsOnError = true;
     else if (option === '-x') settings.readsLast = true;
     else if (option === '--version' || option === '-v') return { ...settings, words: ['--version'] };
-    else if (option === '--no-auth-warning') continue;
+    else if (option === '--no-auth-warning') warnsOfPassword = false;
     else if (!take && isRealClientOption(option)) throw new NotSimulatedError('flag', `the redis-cli option ${option}`);
     else return `Unrecognized option or bad number of args for: '${option}'`;
   }
   if (settings.port < 0 || settings.port > 65_535) return 'Invalid server port.';
+  if (password !== undefined && warnsOfPassword)
+    process.error(
+      "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
+    );
+  settings.password = password ?? settings.password;
   settings.words = args;
   return settings;
 }

@@ -74,6 +74,19 @@ it('speaks of its own mistakes', async () => {
   );
 });
 
+it.each([
+  ['redis-cli -a x ping', 1],
+  ['redis-cli -a wrong --pass x ping', 1],
+  ['redis-cli -a x --no-auth-warning ping', 0],
+  ['redis-cli --no-auth-warning -a x ping', 0],
+  ['REDISCLI_AUTH=x redis-cli ping', 0],
+  ['redis-cli -a x ping --no-auth-warning', 1],
+])('%s prints %i warnings about the password', async (command, count) => {
+  const output = await ask(`redis-server --port 7002 --requirepass x > /dev/null & sleep 0.5; ${command}`);
+  expect(output).toMatch(/^(PONG|--no-auth-warning)\n/);
+  expect(output.match(/Warning: Using a password/g) ?? []).toHaveLength(count);
+});
+
 it('copies a leader: what is there, and what comes', async () => {
   expect(
     await ask(
