@@ -4,7 +4,7 @@
 // The benchmarks of build/bench, one process each: a table with each figure's budget and the part of it that was used. Never
 // judges: the figures are for people.
 //
-//   --only NAME   one of start, api, pods, scheduler, clock, planes, store, saved, disks, journey, why, rehearsal, runaway, diagram, app, workspaces, continue, figures, reading, today, context
+//   --only NAME   one of start, api, pods, scheduler, clock, planes, store, saved, ticking, disks, journey, why, rehearsal, runaway, diagram, app, workspaces, continue, figures, reading, today, context
 //   --json        one JSON object as the last line instead of the table
 //   --app FOLDER  with --only and a benchmark of the window: measures the built app of another checkout, to compare two versions
 import path from 'node:path';
@@ -30,6 +30,7 @@ const BENCHES = {
   planes: 'inside',
   store: 'inside',
   saved: 'inside',
+  ticking: 'inside',
   disks: 'inside',
   journey: 'inside',
   why: 'inside',
