@@ -7,7 +7,6 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { takeReportedCommands } from './command-reports.ts';
 import { otherClusterOf } from './other-cluster.ts';
 import { toolWrapper } from './tool-wrapper.ts';
-import { typedDestinations } from './typed-destinations.ts';
 
 const home = realpathSync(mkdtempSync(path.join(tmpdir(), 'orrery-other-')));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -82,18 +81,4 @@ describe.skipIf(process.platform === 'win32')('the wrapper', () => {
     writeFileSync(path.join(home, 'command-7'), '/\0work\0\0\0\0', { flag: 'a' });
     expect(takeReportedCommands(home)).toMatchObject([{ nonce: 'nonce', pid: 7, destination: { kubeconfig: 'work' } }]);
   });
-});
-
-test.each([
-  ['win32', 'kubectl get pods --kubeconfig work', true],
-  ['win32', '$env:KUBECONFIG = "work"; kubectl get pods', true],
-  ['win32', 'helm list --kube-apiserver work', true],
-  ['win32', 'kubectl --context jane get pods', false],
-  ['win32', 'kubectl config view --kubeconfig=team.kubeconfig', false],
-  ['linux', 'kubectl get pods --kubeconfig work', false],
-  ['linux', '/opt/bin/kubectl get pods --kubeconfig work', true],
-  ['linux', 'KUBECONFIG=work stern web', true],
-])('on %s, the typed line "%s" hides its output: %s', (platform, line, expected) => {
-  const typed = typedDestinations(line, { cwd: lab.folder, kubeconfig: lab.kubeconfig }, platform);
-  expect(typed.some((destination) => otherClusterOf(destination, lab))).toBe(expected);
 });

@@ -1,46 +1,68 @@
 import * as z from 'zod';
 import { SavedState } from './saved-state.ts';
 
-/** `folder` is the learner's own folder that was open: `cwd` does not apply with another one. */
-const savedScreen = z.object({ scrollback: z.string(), cwd: z.string().optional(), folder: z.string().optional() });
+const storedScreen = z.object({
+  cwd: z.string().optional(),
+  /** The learner's own folder that was open: `cwd` does not apply with another one. */
+  folder: z.string().optional(),
+  /** Only versions up to 0.16.0 wrote it. */
+  scrollback: z.string().optional(),
+});
 
-export type SavedScreen = z.infer<typeof savedScreen> & {
-  /** Set if `scrollback` leaves out the output of someone's own cluster: all lines. They never reach the disk. */
-  readonly wholeScrollback?: string | undefined;
-};
+export type SavedScreen = z.infer<typeof storedScreen>;
 
-/** What is kept of each terminal when its shell ends. */
+/** In characters. A terminal that is full of wide tables has about a million. */
+const SCROLLBACK_BUDGET = 20_000_000;
+
+/** What is kept of each terminal when its shell ends: its folder on disk, and what it printed only in memory. */
 export class SavedScreens {
   readonly #state: SavedState;
-  /** By workspace and terminal. */
-  readonly #wholeScrollbacks = new Map<string, Map<string, string | undefined>>();
+  readonly #budget: number;
+  /** By workspace and terminal. The workspace that was left longest ago comes first. */
+  readonly #scrollbacks = new Map<string, Map<string, string>>();
 
-  constructor(data: string) {
+  constructor(data: string, budget = SCROLLBACK_BUDGET) {
     this.#state = new SavedState(data);
+    this.#budget = budget;
   }
 
   folderOf(workspace: string): string {
     return this.#state.folderOf(workspace);
   }
 
+  /** Another process frees or deletes a workspace by removing its files, so without the file there is no scrollback. */
   read(workspace: string, id: string): SavedScreen | undefined {
-    const saved = this.#state.read(workspace, `screen-${id}`, savedScreen);
-    return saved && { ...saved, wholeScrollback: this.#wholeScrollbacks.get(workspace)?.get(id) };
+    const stored = this.#state.read(workspace, `screen-${id}`, storedScreen);
+    return stored && { ...stored, scrollback: this.#scrollbacks.get(workspace)?.get(id) ?? stored.scrollback };
   }
 
-  write(workspace: string, id: string, { wholeScrollback, ...saved }: SavedScreen): void {
-    const inMemory = this.#wholeScrollbacks.get(workspace) ?? new Map<string, string | undefined>();
-    this.#wholeScrollbacks.set(workspace, inMemory.set(id, wholeScrollback));
-    this.#state.write(workspace, `screen-${id}`, saved);
+  writeFolder(workspace: string, id: string, { cwd, folder }: Omit<SavedScreen, 'scrollback'>): void {
+    this.#state.write(workspace, `screen-${id}`, { cwd, folder });
+  }
+
+  /** @param scrollback undefined if the terminal was not used, and still has what it started with */
+  noteLeft(workspace: string, id: string, scrollback: string | undefined): void {
+    const terminals = this.#scrollbacks.get(workspace) ?? new Map<string, string>();
+    if (scrollback !== undefined) terminals.set(id, scrollback);
+    this.#scrollbacks.delete(workspace);
+    this.#scrollbacks.set(workspace, terminals);
+    for (const oldest of this.#scrollbacks.keys()) {
+      if (oldest !== workspace && this.#size() > this.#budget) this.#scrollbacks.delete(oldest);
+    }
   }
 
   remove(workspace: string, id: string): void {
-    this.#wholeScrollbacks.get(workspace)?.delete(id);
+    this.#scrollbacks.get(workspace)?.delete(id);
     this.#state.remove(workspace, `screen-${id}`);
   }
 
   removeAll(workspace: string): void {
-    this.#wholeScrollbacks.delete(workspace);
+    this.#scrollbacks.delete(workspace);
     this.#state.removeAll(workspace, 'screen-');
+  }
+
+  #size(): number {
+    const texts = [...this.#scrollbacks.values()].flatMap((terminals) => [...terminals.values()]);
+    return texts.reduce((sum, text) => sum + text.length, 0);
   }
 }

@@ -3,7 +3,6 @@ import headless, { type IMarker, type Terminal } from '@xterm/headless';
 import { trimBlanks } from '../base/text/trim-blanks.ts';
 import { TERMINAL_SCROLLBACK, type GutterMark, type ShellStatus } from '../contracts/ipc/index.ts';
 import { latestNodeCommand, OPENS_NODE_SHELL, type NodeCommand } from './node-commands.ts';
-import { StorableLines, type RestoredLines } from './storable-lines.ts';
 
 export interface ScreenListener {
   onStatus(): void;
@@ -41,25 +40,18 @@ export class Screen {
   readonly #serializer = new SerializeAddon();
   readonly #listener: ScreenListener;
   readonly #exitCodes = new Map<IMarker, number>();
-  readonly #storable: StorableLines;
   #status: ShellStatus = { phase: 'starting' };
   #promptStart: IMarker | undefined;
   #inputStart: IMarker | undefined;
   #outputStart: IMarker | undefined;
   #inputColumn = 0;
   #commandLine: string | undefined;
-  #runningCommand: string | undefined;
   /** During a login: the node, then the others that ssh reaches from it. */
   #machines: readonly string[] = [];
   /** Set while a node's shell is open: what was last reported of it. */
   #nodeReport: string | undefined;
 
-  constructor(
-    size: { columns: number; rows: number },
-    nonce: string,
-    listener: ScreenListener,
-    restored: RestoredLines = { storable: '', hasPrivateLines: false },
-  ) {
+  constructor(size: { columns: number; rows: number }, nonce: string, listener: ScreenListener) {
     this.#listener = listener;
     this.#terminal = new headless.Terminal({
       cols: size.columns,
@@ -69,7 +61,6 @@ export class Screen {
       logLevel: 'off',
     });
     this.#terminal.loadAddon(this.#serializer);
-    this.#storable = new StorableLines(this.#terminal, (start, end) => this.#serializeLines(start, end), restored);
     this.#terminal.buffer.onBufferChange(({ type }) => {
       this.#status = { ...this.#status, isFullScreen: type === 'alternate' };
       listener.onStatus();
@@ -85,22 +76,8 @@ export class Screen {
     return this.#status;
   }
 
-  /** From its start until the next prompt. */
-  get runningCommand(): string | undefined {
-    return this.#runningCommand;
-  }
-
   get isCursorBehindText(): boolean {
     return this.#terminal.buffer.active.cursorX > 0;
-  }
-
-  /** The lines of a private command, and of a private prompt, are not stored. A command never stops being private. */
-  setPrivate(isPrivate: boolean): void {
-    const lineOf = (marker?: IMarker): number | undefined => (marker?.isDisposed === false ? marker.line : undefined);
-    if (isPrivate) return this.#storable.pause(lineOf(this.#promptStart));
-    // A background job may have printed below the input, or above a prompt that was drawn again.
-    const inputLine = this.#status.phase === 'prompt' ? lineOf(this.#inputStart) : undefined;
-    if (inputLine !== undefined && !this.#typedText().includes('\n')) this.#storable.resume(inputLine);
   }
 
   write(data: string, onParsed: () => void): void {
@@ -126,20 +103,16 @@ export class Screen {
   }
 
   /** Text and colours only, without the waiting prompt: a new shell continues below it. */
-  scrollback(): { readonly storable: string; readonly whole?: string } {
+  scrollback(): string {
     const { baseY, cursorY } = this.#terminal.buffer.normal;
     const promptLine = this.#status.phase === 'prompt' ? (this.#promptStart?.line ?? -1) : -1;
     const end = promptLine >= 0 ? promptLine - 1 : baseY + cursorY;
-    const storable = this.#storable.upTo(end);
-    return this.#storable.leavesLinesOut && end >= 0 ? { storable, whole: this.#serializeLines(0, end) } : { storable };
+    if (end < 0) return '';
+    return this.#serializer.serialize({ range: { start: 0, end }, excludeModes: true, excludeAltBuffer: true });
   }
 
   dispose(): void {
     this.#terminal.dispose();
-  }
-
-  #serializeLines(start: number, end: number): string {
-    return this.#serializer.serialize({ range: { start, end }, excludeModes: true, excludeAltBuffer: true });
   }
 
   #onMark(kind: string | undefined, value: string): void {
@@ -163,7 +136,7 @@ export class Screen {
     this.#inputStart?.dispose();
     this.#inputStart = this.#terminal.registerMarker();
     this.#inputColumn = this.#terminal.buffer.active.cursorX;
-    this.#commandLine = this.#runningCommand = undefined;
+    this.#commandLine = undefined;
     this.#setPhase('prompt');
   }
 
@@ -171,7 +144,6 @@ export class Screen {
     this.#outputStart?.dispose();
     this.#outputStart = this.#terminal.registerMarker();
     const commandLine = trimBlanks(this.#commandLine ?? this.#typedText());
-    this.#runningCommand = commandLine;
     this.#setPhase('running');
     if (OPENS_NODE_SHELL.test(commandLine)) this.#nodeReport = '';
     this.#listener.onCommandStart(commandLine);

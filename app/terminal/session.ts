@@ -95,7 +95,7 @@ export class TerminalSession implements Disposable {
     return this.#ended;
   }
 
-  /** When Enter was last pressed. Until the first time, the screen holds nothing new to save. */
+  /** When Enter was last pressed. Until the first time, the screen holds nothing new to keep. */
   get enteredAt(): number | undefined {
     return this.#enteredAt;
   }

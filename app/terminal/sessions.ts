@@ -22,7 +22,6 @@ import { Screen, type ScreenListener } from './screen.ts';
 import { TerminalSession, type Spawn, type TerminalOutput } from './session.ts';
 import { shellFiles, writeShellFiles } from './shell-files.ts';
 import { findShell, installedShells, type Environment, type Shell } from './shell.ts';
-import { typedDestinations } from './typed-destinations.ts';
 import { PromptWatch } from './unguarded/prompt-watch.ts';
 import { isFolder, workspaceFolder } from './workspace-folder.ts';
 import { BASE_HOST } from '../contracts/practice/exam-conditions.ts';
@@ -67,10 +66,8 @@ const DIALECTS: Readonly<Record<Shell['name'], ShellDialect>> = {
   pwsh: 'powershell',
   powershell: 'powershell',
 };
-/** Scrollback is saved this long after a command, so that a crash loses little. */
+/** The folder is saved this long after a command, so that a crash loses little. */
 const SAVE_DELAY_MS = 5_000;
-
-const isOnContext = ({ cluster }: TerminalRequest): boolean => cluster?.startsWith('context/') ?? false;
 
 /**
  * All terminals.
@@ -78,8 +75,8 @@ const isOnContext = ({ cluster }: TerminalRequest): boolean => cluster?.startsWi
  * Invariants
  * 1. Only one workspace has running shells. Workspaces share a kubeconfig path, so a loop left running in one would
  *    change the next one's cluster.
- * 2. A shell's scrollback and folder are saved when it ends, unless the learner closed it.
- * 3. Lines that may come from the learner's own cluster stay in memory.
+ * 2. A shell's folder is saved when it ends, unless the learner closed it.
+ * 3. What a terminal printed is never written to disk, because any of it may be a secret. It stays in memory.
  */
 export class TerminalSessions implements Disposable {
   readonly #options: SessionsOptions;
@@ -131,7 +128,7 @@ export class TerminalSessions implements Disposable {
     if (request && request.place === undefined) this.#saved.remove(request.workspace, id);
   }
 
-  /** Deletes the saved scrollback of a workspace that was left. */
+  /** Forgets the scrollback and folders of a workspace that was left. */
   forget(workspace: string): void {
     this.#saved.removeAll(workspace);
   }
@@ -195,13 +192,7 @@ export class TerminalSessions implements Disposable {
       columns,
       rows,
     );
-    const restored = saved?.wholeScrollback ?? saved?.scrollback;
-    const screen = new Screen({ columns, rows }, options.nonce, this.#listenerFor(id, request), {
-      // Earlier versions stored a context's lines too.
-      storable: isOnContext(request) ? '' : (saved?.scrollback ?? ''),
-      hasPrivateLines: saved?.wholeScrollback !== undefined,
-    });
-    screen.setPrivate(isOnContext(request));
+    const screen = new Screen({ columns, rows }, options.nonce, this.#listenerFor(id, request));
     const onLooked = (): void => this.#reportStatus();
     const prompts = isOwnShell
       ? new PromptWatch({ pid: pty.pid, screen, folder, platform, clock, onLooked })
@@ -211,10 +202,10 @@ export class TerminalSessions implements Disposable {
       pty,
       screen,
       clock,
-      restored: restored ? restored + RESTORED_LINE + padding : '',
+      restored: saved?.scrollback ? saved.scrollback + RESTORED_LINE + padding : '',
       onOutput: () => this.#readCommandReports(),
       onEnter: () => {
-        if (otherCommands.noteEnter(screen.status.phase)) this.#reportStatus();
+        if (otherCommands.noteEnter()) this.#reportStatus();
       },
       onData: (output) => {
         prompts?.noteOutput();
@@ -242,11 +233,7 @@ export class TerminalSessions implements Disposable {
       });
     };
     return {
-      onStatus: () => {
-        const terminal = this.#terminals.get(id);
-        if (terminal?.session.screen.status.phase === 'prompt') terminal.otherCommands.notePrompt();
-        this.#reportStatus();
-      },
+      onStatus: () => this.#reportStatus(),
       onCommandStart: (commandLine) => {
         // Enter was pressed before the command's first request; its mark may arrive after it.
         const startedAt = this.#terminals.get(id)?.session.enteredAt ?? clock.now();
@@ -267,7 +254,7 @@ export class TerminalSessions implements Disposable {
         const terminal = this.#terminals.get(id);
         if (mark)
           report({ commandLine: mark.commandLine, exitCode, output, shell: terminal && DIALECTS[terminal.shell.name] });
-        if (terminal) terminal.saveTimer ??= clock.schedule(SAVE_DELAY_MS, () => this.#save(id));
+        if (terminal) terminal.saveTimer ??= clock.schedule(SAVE_DELAY_MS, () => this.#saveFolder(id));
       },
       onNodeCommand: (command) => {
         const terminal = this.#terminals.get(id);
@@ -278,7 +265,7 @@ export class TerminalSessions implements Disposable {
     };
   }
 
-  /** A wrapper reports before its command starts, so the screen turns private before it reads that command's output. */
+  /** A wrapper reports before its command starts, so the notice comes no later than that command's output. */
   #readCommandReports(): void {
     const folder = this.#multiplexers?.folder.reports;
     for (const { nonce, pid, tool, destination } of folder ? takeReportedCommands(folder) : []) {
@@ -295,18 +282,7 @@ export class TerminalSessions implements Disposable {
 
   /** Of every terminal: they share a kubeconfig, so a command in one can change the context of all. */
   #reportStatus(): void {
-    for (const [id, terminal] of this.#terminals) {
-      const status = this.#statusOf(terminal);
-      terminal.session.screen.setPrivate(this.#mayShowOwnCluster(terminal, status));
-      this.#options.onStatus?.(id, status);
-    }
-  }
-
-  #mayShowOwnCluster({ request, session }: OpenTerminal, status: ShellStatus): boolean {
-    if (isOnContext(request) || status.unguarded || status.otherContext || status.otherCommand) return true;
-    const chosen = { cwd: status.cwd ?? '', kubeconfig: status.kubeconfig ?? this.#kubeconfigOf(request) };
-    const typed = typedDestinations(session.screen.runningCommand ?? '', chosen, this.#options.platform);
-    return [...(status.kubeconfig ? [chosen] : []), ...typed].some((one) => otherClusterOf(one, this.#labOf(request)));
+    for (const [id, terminal] of this.#terminals) this.#options.onStatus?.(id, this.#statusOf(terminal));
   }
 
   #statusOf({ request, session, shell, prompts, otherCommands }: OpenTerminal): ShellStatus {
@@ -331,18 +307,14 @@ export class TerminalSessions implements Disposable {
     return accessTo(this.#options.folders.data, this.#options.platform, cluster).kubeconfig;
   }
 
-  #save(id: string): void {
+  #saveFolder(id: string): void {
     const terminal = this.#terminals.get(id);
     if (terminal?.session.enteredAt === undefined || terminal.request.place !== undefined) return;
     terminal.saveTimer?.dispose();
     terminal.saveTimer = undefined;
-    const { screen } = terminal.session;
-    const { cwd } = screen.status;
+    const { cwd } = terminal.session.screen.status;
     try {
-      const { storable, whole } = screen.scrollback();
-      this.#saved.write(terminal.request.workspace, id, {
-        scrollback: storable,
-        wholeScrollback: whole,
+      this.#saved.writeFolder(terminal.request.workspace, id, {
         cwd: cwd && !terminal.request.folder ? toStoredPath(cwd, this.#options.folders.data) : cwd,
         folder: terminal.request.folder,
       });
@@ -352,7 +324,12 @@ export class TerminalSessions implements Disposable {
   }
 
   #suspend(id: string): void {
-    this.#save(id);
+    const { request, session } = this.#terminals.get(id)!;
+    if (request.place === undefined) {
+      const isUsed = session.enteredAt !== undefined;
+      this.#saved.noteLeft(request.workspace, id, isUsed ? session.screen.scrollback() : undefined);
+    }
+    this.#saveFolder(id);
     this.#hangUp(id);
   }
 

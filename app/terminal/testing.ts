@@ -21,7 +21,7 @@ export class TestShell {
   readonly home = realpathSync(mkdtempSync(path.join(tmpdir(), "orrery é's ")));
   readonly marks: CommandMark[] = [];
   readonly environment: Record<string, string | undefined>;
-  readonly sessions: TerminalSessions;
+  sessions: TerminalSessions;
   status: ShellStatus = { phase: 'starting' };
   output = '';
   /** Of the terminals that are opened from now on. */
@@ -43,7 +43,6 @@ export class TestShell {
       ...homeFiles,
     };
     for (const [name, text] of Object.entries(files)) this.writeFile(name, text);
-    const tools = path.join(this.home, 'tools');
     this.environment = {
       PATH: process.env['PATH'],
       HOME: this.home,
@@ -51,7 +50,20 @@ export class TestShell {
       POWERSHELL_TELEMETRY_OPTOUT: '1',
       ...environment,
     };
-    this.sessions = new TerminalSessions({
+    this.sessions = this.#newSessions();
+    // A query may be answered after its terminal was closed.
+    this.#window.onData((reply) => this.#session?.write(reply));
+  }
+
+  /** As if Orrery was quit and started again. */
+  async restart(): Promise<void> {
+    await this.sessions.end();
+    this.sessions = this.#newSessions();
+  }
+
+  #newSessions(): TerminalSessions {
+    const tools = path.join(this.home, 'tools');
+    return new TerminalSessions({
       folders: { data: path.join(this.home, 'data'), tools, labCommand: path.join(tools, 'lab'), runtime: '/bin/sh' },
       workspaces: path.join(this.home, 'workspaces'),
       environment: this.environment,
@@ -66,8 +78,6 @@ export class TestShell {
       onStatus: (_id, status) => (this.status = status),
       onCommand: (mark) => this.marks.push(mark),
     });
-    // A query may be answered after its terminal was closed.
-    this.#window.onData((reply) => this.#session?.write(reply));
   }
 
   get takesPaste(): boolean {

@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
 import { expect, test } from '../fixtures/production.ts';
 
 test(
@@ -55,8 +57,9 @@ test('terminals are marked, searched and split, and come back after quitting', a
 
   await orrery.stop();
   ({ page, terminal } = (await orrery.start()).window);
-  await expect(screenOf('Terminal')).toContainText('needle');
-  await expect(screenOf('Terminal 2')).toContainText('42');
+  await expect(screenOf('Terminal')).toContainText('$');
+  await expect(screenOf('Terminal 2')).toContainText('$');
+  await expect(screenOf('Terminal')).not.toContainText('needle');
   await page.getByRole('region', { name: 'Terminal 2' }).hover();
   await page.mouse.down({ button: 'right' });
   // A release over an item leaves the menu open.
@@ -65,6 +68,30 @@ test('terminals are marked, searched and split, and come back after quitting', a
   await page.getByRole('menuitem', { name: 'Close terminal' }).click();
   await expect(screenOf('Terminal 2')).toHaveCount(0);
   await terminal.isReady();
+});
+
+test('a printed token comes back with its workspace, and is in no file after quitting', async ({ orrery }) => {
+  const { window } = await orrery.start({}, 'playground');
+  const { terminal } = window;
+  // Only the output holds the whole word: the kubeconfig has no server and is deleted, and the history has two halves.
+  const token = 'madeup4242';
+  await terminal.type('kubectl config set-credentials me --token=madeup$((4200 + 42)) --kubeconfig ~/work');
+  await terminal.shows('User "me" set.');
+  await terminal.type('KUBECONFIG="$KUBECONFIG:$HOME/work" kubectl config view --flatten | grep madeup; cat ~/work');
+  await terminal.shows(token);
+  await terminal.type('rm ~/work; kubectl create configmap after');
+  await terminal.shows('configmap/after created');
+
+  await window.choose('first-app');
+  await window.isOpen('first-app');
+  await window.choose('playground-1');
+  await terminal.shows(new RegExp(`${token}[^]*Earlier output restored`));
+  await orrery.stop();
+  const files = readdirSync(orrery.data, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  const contents = files.map(({ parentPath, name }) => ({ name, bytes: readFileSync(path.join(parentPath, name)) }));
+  const filesWith = (text: string) => contents.filter(({ bytes }) => bytes.includes(text)).map(({ name }) => name);
+  expect(filesWith('madeup$((')).toContain('history.bash');
+  expect(filesWith(token)).toEqual([]);
 });
 
 test('a full-screen program is not ended without a question', async ({ orrery }) => {

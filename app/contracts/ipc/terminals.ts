@@ -133,9 +133,9 @@ export interface TerminalRequests {
   'terminal:drawn': [{ readonly id: string; readonly count: number }, void];
   'terminal:resize': [{ readonly id: string; readonly columns: number; readonly rows: number }, void];
   'terminal:close': [{ readonly id: string }, void];
-  /** Saves the scrollback of all terminals and ends their shells. */
+  /** Keeps the scrollback of all terminals in memory, and ends their shells. */
   'terminal:leave': [void, void];
-  /** Deletes the saved scrollback of a workspace that was left. */
+  /** Forgets the scrollback of a workspace that was left. */
   'terminal:forget': [{ readonly workspace: string }, void];
   'terminal:layout': [{ readonly workspace: string }, TerminalLayout | undefined];
   'terminal:saveLayout': [{ readonly workspace: string; readonly layout: TerminalLayout }, void];

@@ -45,7 +45,7 @@ serve<PtyHostConfig>(
         push('notice', {
           id: 'terminal-save',
           severity: 'warning',
-          title: 'Terminal output was not saved',
+          title: 'The terminal’s folder was not saved',
           message: `${plainReason(error)}.`,
         }),
     });

@@ -1,5 +1,4 @@
-// Each way of starting kubectl, in real shells: where it goes, what the window says, and what is saved.
-import { readFileSync } from 'node:fs';
+// Each way of starting kubectl, in real shells: where it goes, and what the window says.
 import path from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { installedMultiplexers } from '../multiplexers.ts';
@@ -55,7 +54,7 @@ const HOME_FILES = {
   [RC_FILES.zsh]: `${POSIX_RC}setopt local_traps`,
   [RC_FILES.fish]: FISH_RC,
   '.bash_profile': '. ~/.bashrc',
-  // tmux then draws on the screen that is saved.
+  // tmux then draws on the normal screen.
   '.tmux.conf': "set -ga terminal-overrides ',*:smcup@:rmcup@'\nset -g status off",
   'env.sh': 'export KUBECONFIG="$HOME/work"\nexport PATH="$HOME/own-bin:$PATH"',
   'tools/kubectl': TOOL,
@@ -156,11 +155,6 @@ async function enter(line: string, number: number): Promise<Run> {
   return { context: printed.exec(text)?.[1], notice, says };
 }
 
-async function onDisk(): Promise<string> {
-  await shell.sessions.end();
-  return readFileSync(path.join(shell.home, 'data/terminals/one/screen-one.json'), 'utf8');
-}
-
 describe.each(SHELLS)('in %s', (name) => {
   test.for(['outside', 'inside'])('each route is guarded or reported, %s tmux', async (place, { skip }) => {
     const isInTmux = place === 'inside';
@@ -174,19 +168,6 @@ describe.each(SHELLS)('in %s', (name) => {
       expect.soft(next, `after ${line}`).toEqual({ context: 'orrery' });
     }
     expect(shell.status.unguarded).toBeUndefined();
-
-    const saved = await onDisk();
-    expect(saved).not.toMatch(/used=(work|added)/);
-    if (isInTmux) return;
-    const lost = routes.filter(({ context }, index) => ON_LAB.includes(context) && !saved.includes(`#${2 * index}.`));
-    expect(lost).toEqual([]);
-  });
-
-  test('lines that were typed ahead are not saved with the output of another cluster', async ({ skip }) => {
-    if (!fileOf(name)) skip();
-    await start(name);
-    await enter(`true\rtrue\rkw ${ASK}`, 0);
-    expect(await onDisk()).not.toContain('used=work');
   });
 
   test('the shell that vim or exec starts is guarded', async ({ skip }) => {

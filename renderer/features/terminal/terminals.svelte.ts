@@ -135,7 +135,7 @@ export class TerminalsState {
     return confirmEnding(this.all);
   }
 
-  /** Saves the scrollback and ends the shells. Call it before the workspace's cluster is replaced. */
+  /** Ends the shells, whose scrollback stays in memory. Call it before the workspace's cluster is replaced. */
   async leave(): Promise<void> {
     this.where = undefined;
     this.#setUp = undefined;
