@@ -46,6 +46,21 @@ describe.skipIf(process.platform === 'win32')('what a terminal printed', () => {
     expect(await shell.run('history')).toContain('mkdir sub');
   });
 
+  test.each([
+    ['before it', '', 'echo typed'],
+    ['in the middle of it', 'echo ty', 'ped'],
+    ['before one that the history leaves out', '', ' echo typed'],
+  ])('is no part of a command line, which journeys store, when a job prints %s', async (_where, begun, rest) => {
+    await shell.open();
+    await shell.run(`HISTCONTROL=ignoreboth; mkfifo go; (read <go; ${PRINT_TOKEN}) &`);
+    shell.write(begun);
+    await shell.until(() => shell.output.endsWith(begun));
+    shell.writeFile('workspaces/one/go', '\n');
+    await shell.until(() => shell.output.includes('hunter2'));
+    await shell.run(rest);
+    expect(shell.marks.at(-1)?.commandLine).toBe('echo typed');
+  });
+
   describe('in an earlier release', () => {
     beforeEach(async () => {
       shell.writeFile(SCREEN_FILE, JSON.stringify({ scrollback: 'hunter2' }));

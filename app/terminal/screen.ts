@@ -25,11 +25,22 @@ const unescapeMark = (text: string): string =>
   text.replaceAll(/\\x([0-9a-f]{2})/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));
 
 /**
+ * Leaves out what a background job printed at bash's prompt, because a journey stores its command line.
+ * @param entry from the history, which holds only the first command of a paste, and may leave a line out
+ */
+function typedPart(shown: string, entry: string | undefined): string {
+  const lines = shown.trimEnd().split('\n');
+  if (entry === undefined) return lines.at(-1) ?? '';
+  const first = lines.findIndex((line) => line.trim() !== '' && entry.startsWith(line.replace(/\\$/, '').trimEnd()));
+  return first < 0 ? entry : lines.slice(first).join('\n');
+}
+
+/**
  * A terminal without a window. It follows the shell's OSC 633 marks, and it is what a window is repainted from: replaying
  * raw output would repeat the queries in it, and their replies would be typed into the shell.
  *
  * ```
- *   A  prompt  B  typed text  [E command line]  C  output  D;exit status
+ *   A  prompt  B  typed text  [E command line | H history entry]  C  output  D;exit status
  * ```
  *
  * A prompt that names a node proves nothing: it may be restored text, or a real machine's. It counts only between the
@@ -46,6 +57,7 @@ export class Screen {
   #outputStart: IMarker | undefined;
   #inputColumn = 0;
   #commandLine: string | undefined;
+  #historyEntry: string | undefined;
   /** During a login: the node, then the others that ssh reaches from it. */
   #machines: readonly string[] = [];
   /** Set while a node's shell is open: what was last reported of it. */
@@ -124,6 +136,7 @@ export class Screen {
       this.#promptStart = this.#terminal.registerMarker();
     } else if (kind === 'B') this.#startInput();
     else if (kind === 'E') this.#commandLine = value;
+    else if (kind === 'H') this.#historyEntry = value;
     else if (kind === 'C' && phase !== 'running') this.#startCommand();
     else if (kind === 'D' && phase === 'running') this.#endCommand(Number(value));
     else if (kind === 'D' && phase === 'prompt') this.#reportUnparsedLine(Number(value));
@@ -136,14 +149,14 @@ export class Screen {
     this.#inputStart?.dispose();
     this.#inputStart = this.#terminal.registerMarker();
     this.#inputColumn = this.#terminal.buffer.active.cursorX;
-    this.#commandLine = undefined;
+    this.#commandLine = this.#historyEntry = undefined;
     this.#setPhase('prompt');
   }
 
   #startCommand(): void {
     this.#outputStart?.dispose();
     this.#outputStart = this.#terminal.registerMarker();
-    const commandLine = trimBlanks(this.#commandLine ?? this.#typedText());
+    const commandLine = trimBlanks(this.#commandLine ?? typedPart(this.#typedText(), this.#historyEntry));
     this.#setPhase('running');
     if (OPENS_NODE_SHELL.test(commandLine)) this.#nodeReport = '';
     this.#listener.onCommandStart(commandLine);

@@ -58,6 +58,15 @@ describe.skipIf(process.platform === 'win32')('terminal sessions', () => {
     expect(shell.marks[0]?.commandLine).toBe(commandLine);
   });
 
+  test.for(['cd .\necho two', 'echo one \\\n  two\necho three', 'cat <<END\none\n\nEND'])(
+    'the pasted lines %j are reported whole',
+    async (lines, { skip }) => {
+      if (!shell.takesPaste) skip();
+      await shell.run(`\x1b[200~${lines}\x1b[201~`);
+      expect(shell.marks[0]?.commandLine).toBe(lines);
+    },
+  );
+
   test('leaving a workspace ends its shell; scrollback, folder and history come back', async () => {
     await shell.run("mkdir -p sub; cd sub; echo ke''pt");
     const first = shell.sessions.get('one');

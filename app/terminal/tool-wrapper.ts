@@ -19,9 +19,12 @@ const WITHOUT_LC_ALL = 'if [ -n "$LC_ALL" ]; then export LANG="$LC_ALL" LC_CTYPE
  * `set-cluster` and `set-context`, the flags are values to store. The subshell keeps the variables from the tool.
  */
 const report = (tool: string): string => `[ -d "$ORRERY_REPORTS" ] && [ "$1" != completion ] && (
-  kubeconfig= context= cluster= server= previous= is_storing= nonce=$ORRERY_NONCE
+  kubeconfig= context= cluster= server= previous= is_storing= left=$# nonce=$ORRERY_NONCE
   [ ${tool} != helm ] || context=$HELM_KUBECONTEXT server=$HELM_KUBEAPISERVER
   for word; do
+    left=$((left - 1))
+    # At a Tab, the last word is not finished.
+    case $left$1 in 0__complete*) break ;; esac
     case $previous in --kubeconfig | --context | --kube-context | --cluster | --server | --kube-apiserver | -s | use-context)
       word=$previous=$word
     esac

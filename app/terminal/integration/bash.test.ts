@@ -1,13 +1,12 @@
 import { afterEach, expect, test } from 'vitest';
 import { TestShell } from '../testing.ts';
-import { REPORT_COMMAND_LINE } from './bash.ts';
 
 let shell: TestShell;
 afterEach(() => shell.dispose());
 
 // Git Bash is version 5, and macOS' own bash has no PS0.
 test.skipIf(process.platform !== 'linux')('the hook for Windows sends the command line in a mark', async () => {
-  shell = new TestShell('bash', { '.bashrc': `HISTCONTROL=ignorespace\n${REPORT_COMMAND_LINE}` });
+  shell = new TestShell('bash', { '.bashrc': 'HISTCONTROL=ignorespace __orrery_line_mark=E' });
   await shell.open();
   const line = String.raw`echo 'a\b'; echo "$(echo é)"`;
   expect(await shell.run(line)).toContain(String.raw`]633;E;echo 'a\x5cb'\x3b echo`);

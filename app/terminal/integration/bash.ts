@@ -1,65 +1,143 @@
+import { shellQuote } from '../../shared/shell-quote.ts';
 import { BASH_HOOK, SCRIPT_HEADER } from './guarded.ts';
 import { PLAIN_NAME_FUNCTION } from './plain-name.ts';
 import { POSIX_FUNCTIONS } from './posix.ts';
 
+/**
+ * The user's PROMPT_COMMAND and DEBUG trap are kept in variables, and ours run them. Libraries such as bash-preexec
+ * check that their hooks run outside any function, and that PROMPT_COMMAND holds them meanwhile. Others, such as
+ * starship, call the PROMPT_COMMAND that they replaced, which is ours. An assignment before `eval` ends with it, also
+ * after Ctrl+C. bash-preexec takes a command without a terminal for none of the user's.
+ */
+const AT_PROMPT = `__orrery_code=$?
+if [ -z "$__orrery_in_hooks" ]; then
+  __orrery_after_command
+  __orrery_in_hooks=1 PROMPT_COMMAND=$__orrery_user_hooks eval '
+    __orrery_return "$__orrery_code" && :
+    eval "$__orrery_user_hooks" 2>&19 19>&-
+    { __orrery_install; } >/dev/null'
+  __orrery_prompt
+fi`;
+
+/**
+ * With `set -T`, functions and subshells run this trap too. They would also inherit a RETURN trap, so one of the user's
+ * turns that off until the next prompt. Passing $_ last preserves it for the learner's command. In bash 3.2, any command
+ * in a trap overwrites PIPESTATUS, but `case` does not.
+ */
+const DEBUG_TRAP = `{
+  case $BASH_COMMAND in *trap\\ *RETURN* | trap\\ *\\ return) set +T ;; esac
+  case \${FUNCNAME:+\${PATH-}} in "$ORRERY_BIN":*) ;; *) __orrery_before_command "$_" ;; esac
+} 19>&2 2>/dev/null`;
+
+/** A sourced file may have replaced the hooks. */
+const RETURN_TRAP = '{ case ${FUNCNAME-}$__orrery_in_hooks in "") __orrery_install ;; esac; } >/dev/null 2>&1';
+
 const HOOKS = `${PLAIN_NAME_FUNCTION}
-__orrery_shell=bash __orrery_hook=__orrery_prompt __orrery_user_hooks=: __orrery_first_hooks=
-__orrery_after_prompt() { :; }
+unset __orrery_in_hooks
+__orrery_shell=bash __orrery_hook=${shellQuote(AT_PROMPT)} __orrery_debug_trap=${shellQuote(DEBUG_TRAP)}
+__orrery_in_hooks= __orrery_user_hooks=: __orrery_user_trap= __orrery_first_hooks= __orrery_entry_at_prompt=
 __orrery_end_row() { :; }
 __orrery_return() { return "$1"; }
+__orrery_pause_trace() { __orrery_options=$-; set +x; }
+__orrery_resume_trace() { case $__orrery_options in *x*) set -x ;; esac; }
 
-# Also runs after every "source", which may have replaced the hooks.
-__orrery_install() {
-  local IFS=$'\\n'
-  local hooks="\${PROMPT_COMMAND[*]-}" ours='${BASH_HOOK}'
-  if [ "$hooks" != "$ours" ]; then
-    case $hooks in *"$ours"*) hooks=$__orrery_user_hooks$IFS$hooks ;; esac
-    while [[ $hooks == *"$ours"* ]]; do hooks=\${hooks%%"$ours"*}:\${hooks#*"$ours"}; done
-    __orrery_user_hooks=$hooks
+__orrery_keep_user_hooks() {
+  local IFS=$'\\n' ours='${BASH_HOOK}' separator=$'[\\n; ]'
+  local hooks="\${PROMPT_COMMAND[*]-}" known="\${__orrery_user_hooks//$separator/}"
+  # Among the user's hooks, ours shows only if they have unset theirs.
+  if [[ $hooks == *"$ours"* && -z $__orrery_in_hooks ]]; then
+    # A start-up file that is read again cannot see that its hooks are there already.
+    local before="\${hooks%%"$ours"*}" after="\${hooks#*"$ours"}"
+    [[ $known != *"\${before//$separator/}"* || $known != *"\${after//$separator/}"* ]] || return 0
+    hooks=$__orrery_user_hooks$IFS$hooks
   fi
+  while [[ $hooks == *"$ours"* ]]; do hooks=\${hooks%%"$ours"*}:\${hooks#*"$ours"}; done
+  __orrery_user_hooks=$hooks
+}
+
+__orrery_take_prompt_command() {
+  __orrery_keep_user_hooks
+  [ -z "$__orrery_in_hooks" ] || return 0
   # bash exports no array.
   unset PROMPT_COMMAND
-  export PROMPT_COMMAND="$ours"
-  # With -T, functions and subshells run the traps too. Passing $_ last preserves it for the learner's command.
-  set -T
-  # In bash 3.2, any command in a trap overwrites PIPESTATUS, but "case" does not.
-  trap 'case \${FUNCNAME:+\${PATH-}} in "$ORRERY_BIN":*) ;; *) __orrery_before_command "$_" ;; esac' DEBUG
+  export PROMPT_COMMAND='${BASH_HOOK}'
 }
+
+__orrery_watch_returns() {
+  trap '${RETURN_TRAP}' RETURN
+  set -T
+}
+
+__orrery_install() {
+  local found=$(trap -p DEBUG)
+  trap "$__orrery_debug_trap" DEBUG
+  # The trap may have printed something before its own text.
+  case $found in *'trap -- '*) eval "set -- \${found#*trap -- }" ;; *) set -- '' ;; esac
+  [ "$1" = "$__orrery_debug_trap" ] || __orrery_user_trap=$1
+  __orrery_take_prompt_command
+  __orrery_watch_returns
+}
+declare -ft __orrery_install
 
 __orrery_before_command() {
   __orrery_restore_path
-  # Completion, key bindings, functions and sourced files trigger the trap too; none of them was typed.
-  if [ -n "\${COMP_LINE-}\${READLINE_POINT-}" ] || [ "\${#FUNCNAME[@]}" -gt 1 ]; then return 0; fi
+  # Completion, key bindings, hooks, functions and sourced files trigger the trap too; none of them was typed.
+  if [ -n "\${COMP_LINE-}\${READLINE_POINT-}$__orrery_in_hooks" ] || [ "\${#FUNCNAME[@]}" -gt 1 ]; then return 0; fi
   __orrery_adopt
   __orrery_note_typed "$BASH_COMMAND"
   case $BASH_COMMAND in *__orrery_*) __orrery_typed= ;; esac
   case $__orrery_first_hooks in *"$BASH_COMMAND"*) __orrery_typed= ;; esac
-  __orrery_restore
-  [ -n "$__orrery_typed" ] || return 0
+  if [[ -n $__orrery_typed && -z $__orrery_running ]]; then __orrery_start_line "$1"; else __orrery_restore; fi
+}
+
+# The user's trap runs once for a line, as zsh's preexec does.
+__orrery_start_line() {
   # PS0 marks the start from bash 4.4 on.
-  if [ -z "$__orrery_running" ] && (( BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404 )); then __orrery_mark C >/dev/tty; fi
+  if (( BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404 )); then { __orrery_report_line; __orrery_mark C; } >/dev/tty; fi
+  if [[ -n $__orrery_user_trap && $BASH_SUBSHELL = 0 ]]; then
+    __orrery_pause_trace "$1"
+    ORRERY_STARTING=1 eval "$__orrery_user_trap" 2>&19 19>&- || :
+    __orrery_resume_trace
+  fi
+  __orrery_restore
   __orrery_running=1
 }
 
-__orrery_prompt() {
-  local code=$?
-  __orrery_mark "D;$code"
+__orrery_after_command() {
+  __orrery_pause_trace
+  __orrery_mark "D;$__orrery_code"
   __orrery_end_row
   __orrery_first_hooks=
   __orrery_before_prompt_hooks
   HISTFILE=$ORRERY_HISTORY.bash
   builtin history -a
-  __orrery_return "$code" && :
-  eval "$__orrery_user_hooks"
+  __orrery_take_prompt_command
+  __orrery_watch_returns
+}
+
+__orrery_newest_entry() { HISTTIMEFORMAT= builtin history 1; }
+
+__orrery_report_line() {
+  local entry pattern='^ *[0-9]+[* ] (.*)$'
+  entry=$(__orrery_newest_entry)
+  if [ "$entry" != "$__orrery_entry_at_prompt" ] && [[ $entry =~ $pattern ]]; then
+    __orrery_mark_text "$__orrery_line_mark;" "\${BASH_REMATCH[1]}"
+  fi
+}
+
+__orrery_prompt() {
+  # In POSIX mode, the assignments before eval have stayed.
+  __orrery_in_hooks=
+  __orrery_take_prompt_command
   __orrery_report
   __orrery_find_plain_name
-  local folder=\${__orrery_plain_name:-'\\W'}
-  PS0='\\e]633;C;$ORRERY_NONCE\\a'
+  __orrery_entry_at_prompt=$(__orrery_newest_entry)
+  local folder=\${__orrery_plain_name:-'\\W'} start='$({ __orrery_report_line; } 2>/dev/null)\\e]633;C;$ORRERY_NONCE\\a'
+  [[ \${PS0-} == *"$start"* ]] || PS0=$start\${PS0-}
   PS1='\${__orrery_label:+\\[\\e[1;33m\\]$__orrery_label\\[\\e[0m\\] }\\[\\e[90m\\]'$folder'\\[\\e[0m\\] \\[\\e[1;34m\\]$\\[\\e[0m\\] '
   PS1+='\\[\\e]633;B;$ORRERY_NONCE\\a\\]'
   PS2='> '
-  __orrery_after_prompt
-  __orrery_install
+  __orrery_resume_trace
 }
 `;
 
@@ -72,38 +150,28 @@ shopt -s checkwinsize
 __orrery_end_row() { [ -z "\${COLUMNS-}" ] || builtin printf '%*s\\r\\033[K' "$COLUMNS" ''; }
 `;
 
-/**
- * Older versions of ConPTY can deliver a mark ahead of the text around it, so on Windows the command line is sent in a
- * mark of its own. A line that history leaves out is still read from the screen.
- */
-export const REPORT_COMMAND_LINE = `
-__orrery_newest_entry() { HISTTIMEFORMAT= builtin history 1; }
-__orrery_report_line() {
-  local entry pattern='^ *[0-9]+[* ] (.*)$'
-  entry=$(__orrery_newest_entry)
-  if [ "$entry" != "$__orrery_entry_at_prompt" ] && [[ $entry =~ $pattern ]]; then
-    __orrery_mark_text 'E;' "\${BASH_REMATCH[1]}"
-  fi
-}
-__orrery_after_prompt() {
-  __orrery_entry_at_prompt=$(__orrery_newest_entry)
-  PS0='$(__orrery_report_line)'$PS0
-}
-`;
+/** Older versions of ConPTY can deliver a mark ahead of the text around it, so on Windows the screen is not read. */
+const lineMark = (platform: string): string => (platform === 'win32' ? 'E' : 'H');
 
 /** Completion scripts load at the first Tab, so that the prompt does not wait. bash 3.2 cannot retry, so they are called here. */
 const COMPLETION = `
-# kubectl's completion needs this one function of the bash-completion package.
+# The scripts of kubectl and helm need two functions of the bash-completion package. They take a flag with its value for
+# one word, and bash's default completes file names.
 if ! declare -F _get_comp_words_by_ref >/dev/null; then
   _get_comp_words_by_ref() {
-    words=("\${COMP_WORDS[@]}"); cword=$COMP_CWORD; cur=\${COMP_WORDS[COMP_CWORD]}; prev=\${COMP_WORDS[COMP_CWORD-1]}
+    local line=\${COMP_LINE:0:COMP_POINT}
+    IFS=' ' read -ra words <<<"$line"
+    [[ $line != *' ' ]] || words+=('')
+    cword=$((\${#words[@]} - 1))
+    cur=\${words[cword]} prev=\${words[cword-1]}
   }
 fi
+declare -F _filedir >/dev/null || _filedir() { :; }
 _orrery_kubectl() { eval "$(kubectl completion bash)" && complete -o default -F __start_kubectl kubectl k && __start_kubectl "$@"; }
 _orrery_helm() { eval "$(helm completion bash)" && __start_helm "$@"; }
 _orrery_lab() { COMPREPLY=($(lab __complete "\${COMP_LINE:0:COMP_POINT}" 2>/dev/null)); }
-complete -F _orrery_kubectl kubectl k
-complete -F _orrery_helm helm
+complete -o default -F _orrery_kubectl kubectl k
+complete -o default -F _orrery_helm helm
 complete -o default -F _orrery_lab lab
 `;
 
@@ -111,9 +179,11 @@ const guardFunctions = (platform: string): string => `${SCRIPT_HEADER}
 ${platform === 'win32' ? 'ORRERY_BIN=$(/usr/bin/cygpath -u "$ORRERY_BIN")' : ''}
 ${POSIX_FUNCTIONS}
 ${HOOKS}
-${platform === 'win32' ? REPORT_COMMAND_LINE : END_ROW}`;
+__orrery_line_mark=${lineMark(platform)}
+${platform === 'win32' ? '' : END_ROW}`;
 
-const AFTER_USER_FILES = `trap - DEBUG
+const AFTER_USER_FILES = `__orrery_in_hooks=1
+__orrery_install
 __orrery_finish_startup
 HISTFILE=$ORRERY_HISTORY.bash
 shopt -s histappend promptvars
@@ -121,8 +191,8 @@ bind -m emacs '"\\e[24~": kill-whole-line'
 bind -m vi-insert '"\\e[24~": kill-whole-line'
 bind -m vi-command '"\\e[24~": "S"'
 ${COMPLETION}
-trap 'case \${FUNCNAME-} in "") __orrery_install ;; esac' RETURN
-__orrery_install`;
+__orrery_in_hooks=
+__orrery_take_prompt_command`;
 
 /** Terminals on macOS and Git Bash start login shells, so users there keep their settings in a profile. */
 export function bashStartup(platform: string): string {
@@ -147,7 +217,7 @@ export function nestedBashStartup(platform: string): string {
 ${guardFunctions(platform)}
 ${AFTER_USER_FILES}
 shopt -s expand_aliases
-__orrery_prompt
+eval "$__orrery_hook"
 # bash still runs the hooks that stood behind ours. They were not typed.
 __orrery_first_hooks=$__orrery_user_hooks
 `;

@@ -24,6 +24,10 @@ function __orrery_restore_variables
   set -g __orrery_is_restoring
   # A local variable is meant for one command. This function has copies of those, which hide the global ones.
   set -el PATH ${variables}
+  if test -z "$KUBECONFIG"; and __orrery_assigns KUBECONFIG
+    set -gx ORRERY_KEEP_KUBECONFIG $ORRERY_LAB_KUBECONFIG
+    set -gx KUBECONFIG $ORRERY_LAB_KUBECONFIG
+  end
   for name in ${variables}
     set -l wanted ORRERY_KEEP_$name
     if test "$$name" = "$$wanted"; or __orrery_assigns $name

@@ -46,8 +46,11 @@ export const GUARDED_VARIABLES = [
 
 export const GUARDED_COMMANDS = ['kubectl', 'k', 'helm', 'lab'] as const;
 
-/** bash's PROMPT_COMMAND. It loads the guard at the first prompt of a bash that has none, and calls it from then on. */
-export const BASH_HOOK = '${__orrery_hook:-.} "$ORRERY_SHELL_FILES/nested.bash"';
+/**
+ * bash's PROMPT_COMMAND. It loads the guard at the first prompt of a bash that has none, and runs it from then on.
+ * Without stderr, `set -x` shows none of it. The user's own hooks get stderr back from descriptor 19.
+ */
+export const BASH_HOOK = '{ eval "${__orrery_hook:-. \\"\\$ORRERY_SHELL_FILES/nested.bash\\"}"; } 19>&2 2>/dev/null';
 
 /** The folder below the shell files that XDG_DATA_DIRS names, and what that variable means while it is unset. */
 export const FISH_DATA_FOLDER = 'share';

@@ -97,6 +97,13 @@ for (const { name, choose, unset, reload } of SHELLS) {
       expect(shell.status.kubeconfig).toBeUndefined();
     });
 
+    test.skipIf(name === 'pwsh')('is back on the lab within the line that unsets the kubeconfig', async () => {
+      await shell.run(choose);
+      const output = await shell.run(`${unset}; kubectl get; sh -c 'echo "client=[\${KUBECONFIG##*/}]"'`);
+      expect(output).toContain(ON_LAB);
+      expect(output).toContain('client=[kubeconfig]');
+    });
+
     test('discards typed text on request, and completes lab', async () => {
       expect(await shell.run(`half typed${CLEAR_INPUT_KEY}lab sn\t`)).toContain('lab=[snapshot]');
     });

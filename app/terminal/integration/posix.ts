@@ -11,6 +11,9 @@ import {
 const variables = GUARDED_VARIABLES.join(' ');
 const commands = GUARDED_COMMANDS.join(' ');
 
+/** Expands to the values of the guarded variables. Comparing it is much faster than restoring them. */
+export const GUARDED_VALUES = GUARDED_VARIABLES.map((name) => `\${${name}-}`).join(':');
+
 /** Rule 6 of the guard for zsh and fish, in plain sh. */
 export const RESTORE_HOOKS = `if [ "\${ZDOTDIR-}" != "$ORRERY_ZDOTDIR" ]; then export ORRERY_USER_ZDOTDIR="\${ZDOTDIR-}" ZDOTDIR="$ORRERY_ZDOTDIR"; fi
   case :\${XDG_DATA_DIRS-}: in
@@ -20,7 +23,7 @@ export const RESTORE_HOOKS = `if [ "\${ZDOTDIR-}" != "$ORRERY_ZDOTDIR" ]; then e
 
 /** Functions that bash 3.2 and zsh share. They are defined before the user's files, so that no alias expands in them. */
 export const POSIX_FUNCTIONS = `
-__orrery_folder=$PWD __orrery_aliases= __orrery_typed= __orrery_running= __orrery_label=
+__orrery_folder=$PWD __orrery_aliases= __orrery_typed= __orrery_running= __orrery_label= __orrery_values=
 export ORRERY_STARTING=1
 
 __orrery_mark() { builtin printf '\\033]633;%s;%s\\007' "$1" "$ORRERY_NONCE"; }
@@ -39,19 +42,24 @@ __orrery_restore_path() {
   case \${PATH-} in "$ORRERY_BIN":*) ;; *) export PATH="$ORRERY_BIN:\${PATH//"$ORRERY_BIN:"/}" ;; esac
 }
 
+__orrery_values_changed() { [[ "${GUARDED_VALUES}" != "$__orrery_values" ]]; }
+
 __orrery_restore() {
   local name wanted found="\${KUBECONFIG:-$ORRERY_KEEP_KUBECONFIG}"
-  for name in ${variables}; do
-    eval "wanted=\\\${ORRERY_KEEP_$name-}"
-    if [ -n "\${ZSH_VERSION-}" ]; then typeset -g +r "$name"; fi
-    if [ -n "$wanted" ]; then export "$name=$wanted" || :; else unset "$name" || :; fi
-  done 2>/dev/null
+  if __orrery_values_changed; then
+    for name in ${variables}; do
+      eval "wanted=\\\${ORRERY_KEEP_$name-}"
+      if [ -n "\${ZSH_VERSION-}" ]; then typeset -g +r "$name"; fi
+      if [ -n "$wanted" ]; then export "$name=$wanted" || :; else unset "$name" || :; fi
+    done 2>/dev/null
+    __orrery_values="${GUARDED_VALUES}"
+  fi
   if [ "\${KUBECONFIG-}" != "$ORRERY_KEEP_KUBECONFIG" ]; then
     # It is read-only, so the wrapper has to restore it.
     export ORRERY_STARTING=1
   elif [ -n "$__orrery_running" ] && [ "$found" != "$KUBECONFIG" ]; then
     if [ -d "\${ORRERY_REPORTS-}" ] && [ ! -s "$ORRERY_REPORTS/used-$ORRERY_NONCE" ]; then builtin echo '${RESTORED_NOTICE}'
-    else builtin echo '${RESET_NOTICE}'; fi >&2
+    else builtin echo '${RESET_NOTICE}'; fi >/dev/tty
   fi
   __orrery_restore_path
   ${RESTORE_HOOKS}
@@ -76,7 +84,7 @@ __orrery_note_typed() {
 # Keeps what the last typed command set on purpose.
 __orrery_adopt() {
   local name
-  for name in ${variables}; do
+  ! __orrery_values_changed || for name in ${variables}; do
     case $__orrery_typed in *"$name="* | *"$name+="* | *unset*"$name"*) eval "export ORRERY_KEEP_$name=\\"\\\${$name-}\\"" ;; esac
   done
   case $__orrery_typed in alias\\ * | unalias\\ *) __orrery_aliases=$(alias \${ZSH_VERSION:+-L} ${commands} 2>/dev/null || :) ;; esac
@@ -92,6 +100,8 @@ __orrery_before_prompt_hooks() {
 __orrery_report() {
   local folder="$PWD" chosen=
   unset ORRERY_STARTING
+  # A variable may have kept its value and lost its export.
+  __orrery_values=
   __orrery_restore
   case $OSTYPE in msys* | cygwin*) folder=$(cygpath -w "$PWD") ;; esac
   __orrery_mark_text 'P;Cwd=' "$folder"

@@ -1,6 +1,7 @@
+import { shellQuote } from '../../shared/shell-quote.ts';
 import { GUARDED_COMMANDS, GUARDED_VARIABLES, SCRIPT_HEADER } from './guarded.ts';
 import { PLAIN_NAME_FUNCTION } from './plain-name.ts';
-import { POSIX_FUNCTIONS } from './posix.ts';
+import { GUARDED_VALUES, POSIX_FUNCTIONS } from './posix.ts';
 
 /** Not a function: `typeset` in the user's file would become local. The file may move ZDOTDIR for the next one. */
 const readUserFile = (name: string): string => `
@@ -11,9 +12,9 @@ export ZDOTDIR=$ORRERY_ZDOTDIR
 `;
 
 /** Expands to all that the guard restores. Comparing it is much faster than restoring. */
-const GUARDED_STATE = ['PATH', ...GUARDED_VARIABLES, ...GUARDED_COMMANDS.map((name) => `functions[${name}]`)]
-  .map((name) => `\${${name}-}`)
-  .join(':');
+const GUARDED_STATE = ['${PATH-}', GUARDED_VALUES, ...GUARDED_COMMANDS.map((name) => `\${functions[${name}]-}`)].join(
+  ':',
+);
 
 const HOOKS = `${PLAIN_NAME_FUNCTION}
 __orrery_shell=zsh __orrery_prefix= __orrery_state=
@@ -90,7 +91,8 @@ __orrery_prompt() {
 const ZSHENV = `${SCRIPT_HEADER}
 if [[ -o interactive ]]; then
 ${POSIX_FUNCTIONS}
-${HOOKS}
+# Functions keep the options with which emulate defines them, so "set -x" does not trace these.
+emulate zsh +o xtrace -c ${shellQuote(HOOKS)}
 # Some themes draw a prompt while the start-up files still run.
 __orrery_write_report zsh
 else

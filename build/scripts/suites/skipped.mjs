@@ -18,6 +18,7 @@ const NEEDS = [
     'the screen reader Orca on Linux, which the full run installs as root, and no other Orca running',
   ],
   [/^(faults|hardening)\.spec\.ts:/, 'root on Linux'],
+  [/\/popular-set-ups\.test\.ts:/, 'Linux with micromamba, which installs starship and bash-completion'],
   [/\/nested\.test\.ts:/, 'zsh, fish, tmux and screen'],
   [/\/own-settings\.test\.ts:/, 'zsh, fish, pwsh, tmux, screen and the locale de_DE.UTF-8'],
   [/^app\/(terminal\/integration|cli\/portability|course\/solution-shell)\//, 'more shells: zsh, fish and pwsh'],

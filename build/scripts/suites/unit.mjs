@@ -5,6 +5,7 @@ import { testNode } from '../setup/test-node.mjs';
 import { cache, root } from '../paths.mjs';
 import { ensureOlderClients } from '../setup/programs.mjs';
 import { capture } from '../run.mjs';
+import { ensureShellAddOns } from '../setup/shell-add-ons.mjs';
 import { ensurePackages } from '../setup/system.mjs';
 import { HOST_TESTS, SLOW_HOST_TESTS } from './host-tests.mjs';
 import { lowPriority } from './priority.mjs';
@@ -47,6 +48,7 @@ async function runVitest(suite, selection) {
   if (process.platform === 'linux') {
     // Tests that need one of these skip themselves, and are counted.
     await ensurePackages(OPTIONAL_PACKAGES, 'Part of the suite').catch((error) => console.log(error.message));
+    await ensureShellAddOns().catch((error) => console.log(error.message));
   }
   const file = path.join(cache, 'vitest.json');
   mkdirSync(cache, { recursive: true });
