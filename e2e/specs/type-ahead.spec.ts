@@ -14,6 +14,36 @@ function holdClusterStarts({ ipcMain }: typeof Electron.CrossProcessExports): vo
   });
 }
 
+/** Runs in the app. An opening begins only when the test says so, and until then the former screen stays. */
+function holdOpenings({ ipcMain }: typeof Electron.CrossProcessExports): void {
+  const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
+  const handle = handlers.get('request')!;
+  handlers.set('request', async (event, channel, payload) => {
+    if (channel === 'workspace:open') await new Promise((resolve) => ipcMain.once('may-open', resolve));
+    return handle(event, channel, payload);
+  });
+}
+
+test('a line that begins before the chosen workspace appears reaches its terminal whole', async ({ orrery }) => {
+  const { app, window } = await orrery.startAtHome();
+  const { page, terminal } = window;
+  await app.evaluate(holdOpenings);
+  const ways = [
+    ['first-app', () => page.locator('[data-workspace="first-app"]').click()],
+    ['two-halves', () => window.choose('two-halves')],
+    ['first-app', () => terminal.type('lab open first-app')],
+  ] as const;
+  for (const [index, [id, open]] of ways.entries()) {
+    await open();
+    await expect.poll(() => app.evaluate(({ ipcMain }) => ipcMain.listenerCount('may-open'))).toBe(1);
+    await page.keyboard.type('echo whole');
+    await app.evaluate(({ ipcMain }) => ipcMain.emit('may-open'));
+    await page.keyboard.type(`-${index}\n`);
+    await window.isOpen(id);
+    await terminal.shows(new RegExp(`^whole-${index}$`, 'm'));
+  }
+});
+
 test('what is typed while a cluster starts reaches the terminal whole and in order', async ({ orrery }, info) => {
   const { app, window } = await orrery.startAtHome();
   const { page, terminal } = window;

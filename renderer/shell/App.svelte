@@ -21,6 +21,7 @@
   import { provideApp } from './create-app.ts';
   import Dialogs from './Dialogs.svelte';
   import ExamWorkbench from './ExamWorkbench.svelte';
+  import { followOpening } from './follow-opening.svelte.ts';
   import { offeredPanes } from './frame/arrangement.ts';
   import Notices from './Notices.svelte';
   import { screenOf } from './screen.ts';
@@ -31,6 +32,7 @@
 
   let { app }: { app: AppState } = $props();
   provideApp(untrack(() => app));
+  followOpening(untrack(() => app));
   const { bridge, workspaces, playgrounds, exams, today } = $derived(app);
   const workspace = $derived(workspaces.current);
   const screen = $derived(screenOf(app));
@@ -65,6 +67,7 @@
     const target = event.target as Element;
     const isInDialog = target.closest('[aria-modal="true"], [role="menu"]') !== null;
     commands.handleKey(event, isInDialog);
+    app.terminals.typeAhead.noteKey(event);
     if (isInDialog) return;
     if (
       event.key === 'Escape' &&
@@ -87,7 +90,7 @@
   ];
 </script>
 
-<svelte:window onkeydowncapture={onkeydown} />
+<svelte:window onkeydowncapture={onkeydown} onpointerdowncapture={() => app.terminals.typeAhead.noteClick()} />
 
 <main
   style:--text-step="{app.settings.textStep ?? 0}px"

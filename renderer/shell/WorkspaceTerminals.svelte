@@ -4,7 +4,7 @@
   import { openFileCommand } from '../features/editor/file-commands.ts';
   import Terminals from '../features/terminal/Terminals.svelte';
   import { useTerminals } from '../features/terminal/terminals.svelte.ts';
-  import TypeAhead from '../features/terminal/TypeAhead.svelte';
+  import TypeAheadField from '../features/terminal/TypeAheadField.svelte';
   import type { WorkspacesState } from '../features/workspace/workspaces.svelte.ts';
   import { commands } from '../state/commands.svelte.ts';
 
@@ -29,10 +29,7 @@
   });
 </script>
 
-<!-- A rep may be a question, whose keys are no command. -->
-{#if workspaces.current?.kind !== 'rep'}
-  {#key workspaces.current?.id}<TypeAhead isLive={workspaces.isLive} canRunShell={workspaces.canRunShell} />{/key}
-{/if}
+{#if terminals.typeAhead.isCatching}<TypeAheadField />{/if}
 {#if workspaces.current && canStart}
   <div class={{ starting: !workspaces.isLive }} inert={!workspaces.isLive}>
     <Terminals

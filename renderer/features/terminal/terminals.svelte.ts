@@ -5,10 +5,12 @@ import { terminalId } from '../../../app/shared/terminal-id.ts';
 import { ANY_NODE, LOCAL, type Machine } from '../../../app/contracts/lab/machine.ts';
 import { BASE_HOST, TASK_HOST } from '../../../app/contracts/practice/exam-conditions.ts';
 import { bridge } from '../../bridge/bridge.ts';
+import { screenChoice } from '../../state/cancellation.ts';
 import { notices } from '../../state/notices.svelte.ts';
 import type { StageState } from '../../state/stage.svelte.ts';
 import { confirmEnding } from './confirm-ending.ts';
 import { otherClusterWarning } from './other-cluster-warning.ts';
+import { TypeAhead } from './type-ahead.svelte.ts';
 import type { PendingInput } from './typing.ts';
 import { unguardedWarning } from './unguarded-warning.ts';
 
@@ -86,6 +88,7 @@ export class TerminalsState {
   active = $state.raw<TerminalModel>();
   /** The open workspace and its cluster. */
   where = $state.raw<TerminalPlace>();
+  readonly typeAhead = new TypeAhead(() => screenChoice.signal);
   readonly all = $derived(this.tabs.flat());
   readonly activeTab = $derived(this.tabs.find((tab) => tab.some((terminal) => terminal === this.active)));
   /** Why kubectl in a terminal that is shown may not reach the window's cluster. */

@@ -40,6 +40,8 @@ export class WorkspacesState {
   #idle: Promise<void> = Promise.resolve();
   /** The workspace has its cluster, so its views and terminals can be shown. */
   readonly isLive = $derived(this.current?.phase === 'open' && this.#transitions === 0);
+  /** A workspace is being opened, reset or closed. */
+  readonly isChanging = $derived(this.#transitions > 0);
 
   constructor(bridge: Bridge, terminals: Terminals) {
     this.#bridge = bridge;
