@@ -77,7 +77,6 @@ __orrery_install() {
   __orrery_take_prompt_command
   __orrery_watch_returns
 }
-declare -ft __orrery_install
 
 __orrery_before_command() {
   __orrery_restore_path
@@ -139,6 +138,9 @@ __orrery_prompt() {
   PS2='> '
   __orrery_resume_trace
 }
+
+# Without this attribute, a function does not see its caller's traps, and bash 3.2 puts them back after it.
+declare -ft __orrery_install __orrery_after_command __orrery_watch_returns
 `;
 
 /**
