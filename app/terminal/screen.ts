@@ -58,6 +58,7 @@ export class Screen {
   #inputColumn = 0;
   #commandLine: string | undefined;
   #historyEntry: string | undefined;
+  #runningCommand: string | undefined;
   /** During a login: the node, then the others that ssh reaches from it. */
   #machines: readonly string[] = [];
   /** Set while a node's shell is open: what was last reported of it. */
@@ -86,6 +87,11 @@ export class Screen {
 
   get status(): ShellStatus {
     return this.#status;
+  }
+
+  /** From its start until the next prompt. */
+  get runningCommand(): string | undefined {
+    return this.#runningCommand;
   }
 
   get isCursorBehindText(): boolean {
@@ -149,7 +155,7 @@ export class Screen {
     this.#inputStart?.dispose();
     this.#inputStart = this.#terminal.registerMarker();
     this.#inputColumn = this.#terminal.buffer.active.cursorX;
-    this.#commandLine = this.#historyEntry = undefined;
+    this.#commandLine = this.#historyEntry = this.#runningCommand = undefined;
     this.#setPhase('prompt');
   }
 
@@ -157,6 +163,7 @@ export class Screen {
     this.#outputStart?.dispose();
     this.#outputStart = this.#terminal.registerMarker();
     const commandLine = trimBlanks(this.#commandLine ?? typedPart(this.#typedText(), this.#historyEntry));
+    this.#runningCommand = commandLine;
     this.#setPhase('running');
     if (OPENS_NODE_SHELL.test(commandLine)) this.#nodeReport = '';
     this.#listener.onCommandStart(commandLine);
