@@ -11,6 +11,7 @@ import type {
   Service,
 } from '../contracts/k8s/index.ts';
 import type { ObjectChange } from '../contracts/trace/object-change.ts';
+import { workloadAbove } from './map/workload.ts';
 import { containerChange, unschedulableMessage } from './pod-trouble.ts';
 
 const MAX_TEXT_LENGTH = 400;
@@ -28,22 +29,14 @@ export function describeChange(before: KubeObject | undefined, after: KubeObject
   // A simple operator does not mark itself as its Pods' controller.
   const owner = owners.find(({ controller }) => controller) ?? (object?.kind === 'Pod' ? owners[0] : undefined);
   if (owner) change.owner = { kind: owner.kind, name: owner.name };
-  const workload = owner && workloadOf((after ?? before)!, owner);
-  if (workload) change.workload = workload;
+  const isMember = object?.kind === 'Pod' || object?.kind === 'ReplicaSet';
+  if (isMember && owner && owner.kind !== 'Node') change.workload = workloadAbove(owner, object.metadata);
   if (!after) return change;
   const { generation, deletionTimestamp, finalizers } = after.metadata;
   if (before && generation !== before.metadata.generation) change.newGeneration = true;
   if (deletionTimestamp && finalizers?.length) change.finalizers = finalizers;
   DESCRIBERS.get(`${after.apiVersion}/${after.kind}`)?.(change, before as never, after as never);
   return change;
-}
-
-/** A Deployment names each ReplicaSet after itself and the hash of the template, which is also a label of the Pods. */
-function workloadOf(object: KubeObject, { kind, name }: { kind: string; name: string }): ObjectChange['workload'] {
-  if (kind === 'Node' || (object.kind !== 'Pod' && object.kind !== 'ReplicaSet')) return undefined;
-  const suffix = `-${object.metadata.labels?.['pod-template-hash']}`;
-  const isOfDeployment = kind === 'ReplicaSet' && name.endsWith(suffix);
-  return isOfDeployment ? { kind: 'Deployment', name: name.slice(0, -suffix.length) } : { kind, name };
 }
 
 function actionOf(before: KubeObject | undefined, after: KubeObject | undefined): ObjectChange['action'] {

@@ -55,7 +55,7 @@ it("finds the error of a StatefulSet's last Pod", async () => {
 
 it('counts a problem where only a log makes objects red', async () => {
   await expect.poll(() => flagsIn('no-database'), DELIVERY).toContain('Pod bad');
-  const problems = await lab.context.explanations.why.problems();
+  const problems = (await lab.context.explanations.why.tones()).problems;
   expect(problems.map(({ object }) => `${object.namespace} ${object.kind}`)).toContain('no-database Deployment');
 });
 

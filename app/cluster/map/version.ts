@@ -1,5 +1,5 @@
 import type { ObjectMeta, PodSpec } from '../../contracts/k8s/index.ts';
-import { workloadOf } from './workload.ts';
+import { workloadKeyOf } from './workload.ts';
 
 const DIGEST_LENGTH = 7;
 
@@ -16,5 +16,5 @@ export function imageTagOf(spec: PodSpec | undefined): string {
  */
 export function versionOf(kind: string, metadata: ObjectMeta = {}): string {
   const { 'pod-template-hash': template, 'controller-revision-hash': revision } = metadata.labels ?? {};
-  return `${metadata.namespace ?? ''}/${workloadOf(kind, metadata)}#${template ?? revision ?? ''}`;
+  return `${metadata.namespace ?? ''}/${workloadKeyOf(kind, metadata)}#${template ?? revision ?? ''}`;
 }

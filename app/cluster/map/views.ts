@@ -13,7 +13,7 @@ import { lackOf, taintsAndLabels } from '../descriptions/node.ts';
 import { podRules, resourceRules } from '../descriptions/pod.ts';
 import { probesOf } from './probes.ts';
 import { versionOf } from './version.ts';
-import { workloadOf } from './workload.ts';
+import { workloadKeyOf } from './workload.ts';
 
 type Rows<T> = ReadonlyMap<string, TableRow<T>>;
 
@@ -32,7 +32,7 @@ export function podViews(rows: Rows<Pod>): PodView[] {
       ...(owner
         ? { owner: `${owner.kind}/${owner.name}` }
         : { rules: podRules(spec), resources: resourceRules(object) }),
-      workload: workloadOf('Pod', metadata),
+      workload: workloadKeyOf('Pod', metadata),
       version: versionOf('Pod', metadata),
       ...(spec?.containers?.[0]?.image ? { image: spec.containers[0].image } : {}),
       ...(metadata?.creationTimestamp ? { createdAt: metadata.creationTimestamp } : {}),

@@ -34,7 +34,9 @@ export interface Flag {
   /** `request failed` */
   readonly brief: string;
   readonly summary: string;
-  /** The root cause, if the title bar counts the object. */
+  /** The title bar counts the object as a problem. */
+  readonly isCounted?: boolean;
+  /** The root cause. Only a counted object is given one. */
   readonly cause?: string;
 }
 

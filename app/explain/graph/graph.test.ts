@@ -208,6 +208,7 @@ test('marks what Why reports, and draws what a NetworkPolicy blocks', () => {
       tone: 'bad' as const,
       brief: 'has a fault',
       summary: 'It is broken.',
+      isCounted: true,
       cause: 'A fault.',
     })),
     blocked: [{ from: refOf(ingress(80)), to: refOf(service()) }, { from: refOf(service()) }],

@@ -1,7 +1,7 @@
 import { describeObject } from '../../cluster/descriptions/index.ts';
 import { Members } from '../../cluster/descriptions/members.ts';
 import { versionOf } from '../../cluster/map/version.ts';
-import { workloadOf } from '../../cluster/map/workload.ts';
+import { workloadKeyOf } from '../../cluster/map/workload.ts';
 import type { Flag } from '../../contracts/explain/diagnosis.ts';
 import type { GraphEdge, GraphNode, ObjectGraph } from '../../contracts/explain/graph.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
@@ -66,7 +66,7 @@ export function buildGraph(source: ObjectSource, scope: Scope, diagnosed?: Diagn
     }
   }
   for (const flag of diagnosed?.flags ?? []) {
-    const counted = flag.cause && !scope.namespace ? source.get(flag.object) : undefined;
+    const counted = flag.isCounted && !scope.namespace ? source.get(flag.object) : undefined;
     const node = nodes.get(idOf(flag.object)) ?? (counted && objectNode(counted, source, members));
     if (node) nodes.set(node.id, flagged(node, flag));
   }
@@ -107,7 +107,7 @@ function byAge({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number
 
 function objectNode(object: Stored<KubeObject>, source: ObjectSource, members: Members): GraphNode {
   const ref = refOf(object);
-  const workload = `${ref.namespace ?? ''}/${workloadOf(object.kind, object.metadata)}`;
+  const workload = `${ref.namespace ?? ''}/${workloadKeyOf(object.kind, object.metadata)}`;
   const version = ['Pod', 'ReplicaSet'].includes(object.kind) ? versionOf(object.kind, object.metadata) : undefined;
   return { id: idOf(ref), ref, workload, version, ...describeObject(object, members), ...detailsOf(object, source) };
 }

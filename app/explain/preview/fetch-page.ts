@@ -42,8 +42,8 @@ export async function fetchPage(
   const { code, body, headers, peer, connections = [] } = response;
   const reached = connections.filter(({ outcome }) => outcome === 'connected').map(({ address }) => address);
   const findPod = async (): Promise<ObjectRef | undefined> => {
-    if (!isProxied) return podAt(cluster.client, peer);
-    const [, behindProxy] = (await Promise.all(reached.map((ip) => podAt(cluster.client, ip)))).filter(Boolean);
+    if (!isProxied) return fetchPodAt(cluster.client, peer);
+    const [, behindProxy] = (await Promise.all(reached.map((ip) => fetchPodAt(cluster.client, ip)))).filter(Boolean);
     // With 502 and 504 the proxy tried that Pod but got no answer.
     return code === 502 || code === 504 ? undefined : behindProxy;
   };
@@ -58,7 +58,7 @@ export async function fetchPage(
   };
 }
 
-async function podAt(client: KubeClient, ip: string | undefined): Promise<ObjectRef | undefined> {
+async function fetchPodAt(client: KubeClient, ip: string | undefined): Promise<ObjectRef | undefined> {
   if (!ip) return undefined;
   const { items } = await client.list<Stored<Pod>>(PODS, { fieldSelector: `status.podIP=${ip},status.phase=Running` });
   const pod = items.find(({ spec }) => !spec?.hostNetwork);

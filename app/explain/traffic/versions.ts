@@ -1,5 +1,5 @@
 import { imageTagOf, versionOf } from '../../cluster/map/version.ts';
-import { workloadOf } from '../../cluster/map/workload.ts';
+import { workloadKeyOf } from '../../cluster/map/workload.ts';
 import type { AppVersion } from '../../contracts/explain/traffic.ts';
 import type { Pod, Stored } from '../../contracts/k8s/index.ts';
 import type { ObjectSource } from '../objects/object-source.ts';
@@ -7,7 +7,7 @@ import { revisionOf } from '../objects/revisions.ts';
 
 export const versionKey = ({ metadata }: Stored<Pod>): string => versionOf('Pod', metadata);
 
-const workloadName = (metadata: Stored<Pod>['metadata']): string => workloadOf('Pod', metadata).split('/')[1]!;
+const workloadName = (metadata: Stored<Pod>['metadata']): string => workloadKeyOf('Pod', metadata).split('/')[1]!;
 
 /** The versions of these Pods, oldest first, each labelled by no more than tells it from the others. */
 export function versionsOf(pods: readonly Stored<Pod>[], objects: ObjectSource): AppVersion[] {

@@ -53,6 +53,7 @@ function faultFlag(object: KubeObject, fault: Finding): Flag {
 /** The flag of an object that the title bar counts. */
 export const problemFlag = ([object, fault]: readonly [KubeObject, Finding]): Flag => ({
   ...faultFlag(object, fault),
+  isCounted: true,
   cause: plainText(rootOf(fault).summary),
 });
 

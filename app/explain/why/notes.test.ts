@@ -40,7 +40,7 @@ const KNOWN_KINDS = ['Secret', 'Role', 'EndpointSlice'].map((kind) => objectOf(k
 const OTHER_SERVICE = objectOf('Service', 'other', { spec: { type: 'ExternalName', externalName: 'example.com' } });
 
 async function listed(objects: readonly KubeObject[]): Promise<string[]> {
-  const problems = await whyOver([...objects, ...KNOWN_KINDS], CONTEXT).problems();
+  const problems = (await whyOver([...objects, ...KNOWN_KINDS], CONTEXT).tones()).problems;
   return problems.map(({ object }) => object.kind);
 }
 

@@ -62,7 +62,7 @@ describe('a DaemonSet that matches no node', () => {
 
   test('leaves its Service without endpoints, which is no alarm on a context', async () => {
     const objects = [serviceOf(), setOf({ 'example.com/gpu': 'true' }), objectOf('EndpointSlice', 'other')];
-    expect(await whyOver(objects, CONTEXT).problems()).toEqual([]);
+    expect((await whyOver(objects, CONTEXT).tones()).problems).toEqual([]);
     expect((await whyAbout(objects)).summary).toMatch(/^Service web has no ready endpoints.*example.com\/gpu=true/);
   });
 });
@@ -86,7 +86,7 @@ describe('a controller outside the cluster', () => {
 
   test('needs no IngressClass', async () => {
     const ingress = ingressOf({ ingressClassName: 'cloud' }, at({ hostname: 'lb.example.com' }));
-    expect(await whyOver([ingress, ...APP], CONTEXT).problems()).toEqual([]);
+    expect((await whyOver([ingress, ...APP], CONTEXT).tones()).problems).toEqual([]);
   });
 
   test('shows by its finalizer that it serves a loadBalancerClass', async () => {

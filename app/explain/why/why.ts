@@ -156,10 +156,6 @@ export class Why {
     return look();
   }
 
-  async problems(): Promise<readonly Problem[]> {
-    return (await this.tones()).problems;
-  }
-
   /** Every object that is amber or red. */
   async flags(): Promise<Flag[]> {
     return (await this.tones()).flags.filter(({ tone }) => isAlarming(tone));

@@ -131,7 +131,9 @@ test.each(Object.entries(CASES))('after %s, the failure is past', async (_, { ob
   expect(faultMarks(lab.context.explanations.why.lastKnown())).toMatchObject([
     { summary: expect.stringMatching(past), isPast: true },
   ]);
-  expect(await lab.context.explanations.why.problems()).toMatchObject([{ object: { name: 'web' }, isWaiting: true }]);
+  expect((await lab.context.explanations.why.tones()).problems).toMatchObject([
+    { object: { name: 'web' }, isWaiting: true },
+  ]);
   await lab.advance(300);
   await expect.poll(() => lab.rootCause('deploy/web'), DELIVERY).toBe('healthy');
   expect(faultMarks(lab.context.explanations.why.lastKnown())).toEqual([]);

@@ -79,7 +79,7 @@ test("a StatefulSet's missing Service is a fault once a look-up has failed", asy
   await lab.apply('default', { ...deployment(peer, {}, { serviceName: 'peers' }), kind: 'StatefulSet' });
   await lab.advance(30);
   await root('pod/web-0').toMatch(/^Service peers does not exist/);
-  expect(await lab.context.explanations.why.problems()).toMatchObject([{ object: { kind: 'StatefulSet' } }]);
+  expect((await lab.context.explanations.why.tones()).problems).toMatchObject([{ object: { kind: 'StatefulSet' } }]);
 });
 
 test('only another value of a key that the container reads makes its variables old', async () => {

@@ -45,7 +45,7 @@ test('a standby is healthy', async () => {
   const answers = await Promise.all(NODES.map((node) => lab.run(`why pod/kube-scheduler-${node} -n kube-system`)));
   expect(answers.filter((answer) => /running and ready.*standby/.test(answer))).toHaveLength(2);
   expect(answers.filter((answer) => answer.includes('holds the Lease'))).toHaveLength(1);
-  expect(await lab.context.explanations.why.problems()).toEqual([]);
+  expect((await lab.context.explanations.why.tones()).problems).toEqual([]);
   expect(await help(CLOSED)).not.toContain('control-plane');
 });
 
@@ -70,7 +70,7 @@ test('a node without power is to blame until it has booted, however often', asyn
     expect(await lab.rootCause('node/worker-1')).toBe('healthy');
     await after(45, 'node start control-plane');
   }
-  expect(await lab.context.explanations.why.problems()).toEqual([]);
+  expect((await lab.context.explanations.why.tones()).problems).toEqual([]);
 });
 
 test('an expired certificate is to blame until its server has restarted with a new one', async () => {

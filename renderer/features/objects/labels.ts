@@ -13,14 +13,21 @@ export interface Chip {
   readonly key?: string;
 }
 
-/** An object's selector, or else its labels. With a selector from kubectl, always its labels. */
-export function chipsOf({ labels = {}, selector }: GraphNode, usedKeys: readonly string[]): Chip[] {
-  const own = Object.entries(labels)
-    .filter(([key]) => usedKeys.includes(key) || !AUTOMATIC.test(key))
+/** @param testedKeys those that kubectl's selector tests, which show even if they are automatic */
+const labelChips = ({ labels = {} }: GraphNode, testedKeys: readonly string[]): Chip[] =>
+  Object.entries(labels)
+    .filter(([key]) => testedKeys.includes(key) || !AUTOMATIC.test(key))
     .map(([key, value]) => ({ key, text: `${key}=${value}` }));
-  if (!selector || usedKeys.length > 0) return own;
+
+function selectorChips(selector: string): Chip[] {
   const terms = selector.split(',').filter((term) => !AUTOMATIC.test(term.split('=')[0]!));
   return terms.length > 0 ? [{ text: `selects ${terms.join(',')}` }] : [];
+}
+
+/** An object's selector, or else its labels. With a selector from kubectl, always its labels. */
+export function chipsOf(node: GraphNode, testedKeys: readonly string[]): Chip[] {
+  const isKubectlSelecting = testedKeys.length > 0;
+  return node.selector && !isKubectlSelecting ? selectorChips(node.selector) : labelChips(node, testedKeys);
 }
 
 export const chipWidth = ({ text }: Chip, measure: MeasureText): number => measure(text, 'caption') + CHIP.padding;

@@ -1,5 +1,6 @@
 import type { ShellDialect } from '../../../contracts/explain/command-help.ts';
 import { shellWord } from '../../../shared/kubectl.ts';
+import { fishQuote, powerShellQuote } from '../../../shared/shell-quote.ts';
 
 /** An error of kubectl, helm, lab or a shell, whatever it says. */
 export const ANY_ERROR =
@@ -23,8 +24,8 @@ export const shellOf = (output: string): ShellDialect =>
 export function quoted(text: string, shell: ShellDialect): string {
   const plain = text.replaceAll(/\p{Cc}/gu, '?');
   if (shellWord(text) === text) return text;
-  if (shell === 'powershell') return `'${plain.replaceAll(/['‘’‚‛]/g, '$&$&')}'`;
-  if (shell === 'fish') return `'${plain.replaceAll(/['\\]/g, '\\$&')}'`;
+  if (shell === 'powershell') return powerShellQuote(plain);
+  if (shell === 'fish') return fishQuote(plain);
   // For cmd, \" ends the quotes, and % expands even within them. So these characters cannot be offered safely.
   if (shell === 'cmd')
     return `"${plain.replaceAll(plain.includes('"') ? /[%&|<>^]/g : /%/g, '?').replaceAll('"', '\\"')}"`;

@@ -91,7 +91,7 @@ export function podsOf({ around }: Command, object: KubeObject | undefined): (Po
 }
 
 /** The workload whose Pods are named like this one, which may be gone. */
-export function workloadOf(command: Command, podName: string): KubeObject | undefined {
+export function workloadByPodName(command: Command, podName: string): KubeObject | undefined {
   const isParent = ({ metadata: { name } }: KubeObject): boolean =>
     podName.startsWith(`${name}-`) && /^(\w{5,10}-)?\w{5}$|^\d+$/.test(podName.slice(name.length + 1));
   return WORKLOADS.flatMap((kind) => objectsHere(command, kind)).find(isParent);

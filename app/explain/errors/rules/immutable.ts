@@ -4,7 +4,7 @@ import { kindWord } from '../../../shared/kubectl.ts';
 import { mirrorNote } from '../../why/causes/static-pods.ts';
 import type { Command } from '../command/command.ts';
 import { manifestSources } from '../command/manifest-sources.ts';
-import { mention, objectNamed, workloadOf } from '../command/targets.ts';
+import { mention, objectNamed, workloadByPodName } from '../command/targets.ts';
 import { deletionForStep, safeWayOrDeletion } from '../deletions.ts';
 import { listOf } from '../wording.ts';
 import type { Advice } from './rule.ts';
@@ -78,7 +78,7 @@ export async function immutable(command: Command, kind: string, name: string, fi
     kind === 'Pod'
       ? 'The spec of an existing Pod is immutable, except for a few fields such as its images.'
       : `The field ${field} of ${kind} ${name} is immutable.`;
-  const owner = kind === 'Pod' ? workloadOf(command, name) : undefined;
+  const owner = kind === 'Pod' ? workloadByPodName(command, name) : undefined;
   if (owner?.kind) {
     const explanation = `${said} Change the Pod template of ${kindWord(owner.kind)} ${owner.metadata.name}, which then replaces its Pods.`;
     return { explanation, fix: `kubectl edit ${mention(command, owner.kind, owner.metadata.name)}` };

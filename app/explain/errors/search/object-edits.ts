@@ -12,7 +12,7 @@ import {
   objectsOf,
   POD_VERBS,
   podsOf,
-  workloadOf,
+  workloadByPodName,
   WORKLOADS,
   type Target,
 } from '../command/targets.ts';
@@ -71,7 +71,10 @@ export const OBJECT_EDITS: Readonly<Record<string, Edit>> = {
     const named = workloads.filter(({ metadata }) => metadata.name === name);
     const similar = closest(name, namesOf(objectsHere(command, 'Deployment')));
     const workload =
-      named.find(isHere) ?? named[0] ?? workloadOf(command, name) ?? objectNamed(command, similar ?? '', WORKLOADS);
+      named.find(isHere) ??
+      named[0] ??
+      workloadByPodName(command, name) ??
+      objectNamed(command, similar ?? '', WORKLOADS);
     const pod = podsOf(command, workload)[0]?.metadata;
     if (!workload || !pod) return [];
     const place = isHere(workload) ? '' : ` in namespace ${pod.namespace}`;
@@ -93,7 +96,7 @@ export const OBJECT_EDITS: Readonly<Record<string, Edit>> = {
     const kinds = kindsFor(command).filter((one) => one !== kind && one !== 'Namespace');
     const other =
       objectNamed(command, name, kinds) ??
-      (kind === 'Pod' && problem.type === 'missing-object' ? undefined : workloadOf(command, name));
+      (kind === 'Pod' && problem.type === 'missing-object' ? undefined : workloadByPodName(command, name));
     if (!other?.kind) return [];
     const why =
       other.metadata.name !== name
