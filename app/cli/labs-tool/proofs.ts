@@ -8,6 +8,7 @@ import { emptyStep } from '../../course/progress/progress.ts';
 import { timeLimitOf } from '../../course/run/catch-up.ts';
 import { chapterOn } from '../../course/simulator-only-steps.ts';
 import type { Bench } from './bench.ts';
+import { coloursAgreeWithRequests, hasVisitors, sendsRequests } from './colours/colours-proof.ts';
 import { failsWhenFresh } from './fresh-proof.ts';
 import { impatientLearnerPasses } from './impatient/impatient-proof.ts';
 import { hintCommandsRun } from './incident-hints-proof.ts';
@@ -259,6 +260,14 @@ export function proofsOf(loaded: LoadedChapter, { isVirtual, only, isInCourse }:
         impatientLearnerPasses(withoutDrills(loaded), bench),
       ),
     );
+  const colours =
+    (isImpatient: boolean): Proof =>
+    (_, bench) =>
+      coloursAgreeWithRequests(withoutDrills(loaded), bench, { isImpatient });
+  if (isReadSlowly && isInCourse && sendsRequests(steps))
+    proofs.push(proof('colours agree with requests', colours(false)));
+  if (isReadSlowly && isInCourse && hasVisitors(steps))
+    proofs.push(proof('colours agree with requests that come too early', colours(true)));
   if (drills.length > 0) {
     const incidents =
       (routes: Routes): Proof =>

@@ -22,6 +22,7 @@ export const HOST_TESTS = [
 
 /** The host tests that take more than half a minute on two slow cores, except those about stored data. The landing run leaves them out. */
 export const SLOW_HOST_TESTS = [
+  'app/cli/labs-tool/colours/colours.property.test.ts',
   'app/cli/labs-tool/container-checks.test.ts',
   'app/cli/labs-tool/detours.test.ts',
   'app/cli/labs-tool/figures/record.test.ts',
