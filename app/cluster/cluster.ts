@@ -381,7 +381,7 @@ export interface ComponentsCapability {
 
 /** Why a running component cannot use the API server. */
 export interface ApiRefusal {
-  readonly kind: 'address' | 'authority' | 'credential' | 'permission';
+  readonly kind: 'address' | 'authority' | 'credential' | 'anonymous' | 'permission';
   /** From its log. */
   readonly line: string;
 }

@@ -29,6 +29,14 @@ export interface AppActivity {
   readonly lastSockets: readonly ListeningSocket[];
 }
 
+export interface StopSignal {
+  readonly name: string;
+  /** On the cluster's clock. */
+  readonly at: number;
+  /** Without a handler, PID 1 does not get it. */
+  readonly hasHandler: boolean;
+}
+
 export interface ContainerActivity {
   readonly app: AppActivity;
   /** It lacks files or programs of the real image. The model of another version does not count. */
@@ -39,6 +47,8 @@ export interface ContainerActivity {
   readonly failedConnections: readonly string[];
   /** The names that it did not resolve at its latest try. */
   readonly failedLookups: readonly string[];
+  /** The signal that asked it to stop, while it still runs. */
+  readonly stopSignal?: StopSignal | undefined;
 }
 
 /** What the runtime gave a container. It includes the values of Secrets, so it must not leave the host. */
@@ -117,6 +127,8 @@ export interface DiagnosticsCapability {
   componentSettings(when: 'now' | 'after-restart'): SettingsByComponent;
   /** A request that the API server's audit policy treats differently from this one. */
   auditDifference(policy: CheckSpecs['auditPolicy']): { expected: string; observed: string } | undefined;
+  /** Grows when the learner writes an object or changes files, and when anybody writes an app's configuration. */
+  latestChange?(): number;
   /** The stored versions of an object, oldest first. */
   versions(object: KubeObject): readonly ObjectVersion[];
 }

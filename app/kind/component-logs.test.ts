@@ -22,6 +22,11 @@ test.each([
   expect(logs.refusal('kube-proxy', LONG_AGO)).toBeUndefined();
 });
 
+test('a component without a credential is anonymous, and lacks no permission', () => {
+  const logs = logsAt('03:30:50', SCHEDULER.replace('system:kube-scheduler', 'system:anonymous'));
+  expect(logs.refusal('kube-scheduler', LONG_AGO)?.kind).toBe('anonymous');
+});
+
 test('an error is no refusal once the tries have ended, or if the API server was away or had just started', () => {
   expect(logsAt('03:32:00', SCHEDULER).refusal('kube-scheduler', LONG_AGO)).toBeUndefined();
   for (const servedSince of [Infinity, secondsOf('03:30:40')])

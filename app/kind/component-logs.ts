@@ -40,7 +40,8 @@ journalctl -u kubelet "_PID=$(systemctl show -p MainPID --value kubelet)" -n 40 
 /** A node is often forbidden to read the ConfigMap of a Pod that has just gone, so its user is left out. */
 const REFUSALS: readonly (readonly [ApiRefusal['kind'], RegExp])[] = [
   ['authority', /x509: certificate signed by unknown authority/],
-  ['credential', /Unauthorized|provide credentials|User \\?"system:anonymous/],
+  ['credential', /Unauthorized|provide credentials/],
+  ['anonymous', /User \\?"system:anonymous/],
   ['permission', /is forbidden: User \\?"(?!system:node:)/],
   ['address', /dial tcp.*(connection refused|no such host)/],
 ];

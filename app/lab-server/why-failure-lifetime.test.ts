@@ -19,9 +19,10 @@ const PODS = { group: '', version: 'v1', resource: 'pods' };
 const SERVICES = { group: '', version: 'v1', resource: 'services' };
 const POLICIES = { group: 'networking.k8s.io', version: 'v1', resource: 'networkpolicies' };
 
-/** Its page /cgi-bin/orders needs Service db, and fails as long as the file /tmp/broken exists. */
+/** Its page /cgi-bin/orders needs Service db, fails as long as /tmp/broken exists, and is slow with /tmp/slow. */
 const ORDERS = `#!/bin/sh
 fail() { echo "error: $1" >&2; printf 'Status: 503\\r\\n\\r\\n%s' "$1"; exit; }
+[ ! -f /tmp/slow ] || sleep 25
 [ ! -f /tmp/broken ] || fail "out of ink"
 nc -z -w 1 db 6379 || fail "could not connect to db:6379"
 printf 'Content-Type: text/plain\\r\\n\\r\\nok'`;
@@ -56,6 +57,15 @@ function routeOf(namespace: string, ...paths: string[]): Manifest {
   return ingress(80, { ingressClassName: 'nginx', rules: [{ host: `${namespace}.example`, http }] });
 }
 
+const WITHOUT_INDEX = [
+  manifest('ConfigMap', 'site', { data: { 'home.html': 'hi' } }),
+  deployment(
+    { volumeMounts: [{ name: 'v', mountPath: '/usr/share/nginx/html' }] },
+    { volumes: [{ name: 'v', configMap: { name: 'site' } }] },
+  ),
+  service(),
+];
+
 const CASES: Record<string, Manifest[]> = {
   'by-container': GUARDED,
   'policy-deleted': GUARDED,
@@ -79,14 +89,11 @@ const CASES: Record<string, Manifest[]> = {
   ],
   'by-pod-ip': BROKEN_SHOP,
   'path-changed': [deployment(), service(), routeOf('path-changed', '/shop')],
-  'page-comes': [
-    manifest('ConfigMap', 'site', { data: { 'home.html': 'hi' } }),
-    deployment(
-      { volumeMounts: [{ name: 'v', mountPath: '/usr/share/nginx/html' }] },
-      { volumes: [{ name: 'v', configMap: { name: 'site' } }] },
-    ),
-    service(),
-  ],
+  'page-comes': WITHOUT_INDEX,
+  'same-cause': WITHOUT_INDEX,
+  'one-replica': [deployment({}, {}, { replicas: 2 }), service()],
+  'too-slow': [...shop('touch /tmp/slow'), ...DB],
+  local: [deployment(), service({ type: 'NodePort', externalTrafficPolicy: 'Local' })],
   'other-page': BROKEN_SHOP,
   replaced: BROKEN_SHOP,
   'of-visitors': BROKEN_SHOP,
@@ -253,6 +260,67 @@ it('is told as past once the Pod that answered is gone, and says whether anybody
   await said('replaced').toMatch(/^good: .*no request has succeeded since/);
   await failOrders('replaced');
   await said('replaced').toMatch(/^warning: /);
+});
+
+it('outlasts a new Pod for which the same cause holds, and ends with that cause', async () => {
+  expect(await request('web.same-cause')).toContain('HTTP 403');
+  await lab.cluster.client.delete(
+    { ...PODS, namespace: 'same-cause' },
+    (await podOf('same-cause', 'web')).metadata!.name!,
+  );
+  await lab.advance(45);
+  const { name } = (await podOf('same-cause', 'web')).metadata!;
+  for (const target of ['service/web', 'deploy/web', `pod/${name}`])
+    await said('same-cause', target).toMatch(new RegExp(`^warning: .*still there for Pod ${name}.*has no index.html`));
+  await lab.apply('same-cause', manifest('ConfigMap', 'site', { data: { 'index.html': 'hi' } }));
+  await said('same-cause').toMatch(/^good: /);
+}, 60_000);
+
+it('outlasts the success of another replica, until something has been changed', async () => {
+  const { items } = await lab.cluster.client.list<Pod>({ ...PODS, namespace: 'one-replica' });
+  const broken = `pod/${items[0]!.metadata!.name}`;
+  const requestOther = async (): Promise<void> => expect(await check(`http://${items[1]!.status!.podIP}`)).toBe(200);
+  await runIn('one-replica', 'web', 'rm /usr/share/nginx/html/index.html');
+  while (!(await request('web.one-replica')).includes('HTTP 403'));
+  await lab.apply('one-replica', podNamed('client', IDLE));
+  await requestOther();
+  await said('one-replica').toMatch(/^warning: .*A request to Service web failed.*only other Pods have answered/);
+  await said('one-replica', broken).toMatch(/^warning: .*The latest request to Pod/);
+  await lab.apply('one-replica', manifest('ConfigMap', 'settings'));
+  await requestOther();
+  for (const target of ['service/web', broken]) await said('one-replica', target).toMatch(FORGOTTEN);
+}, 60_000);
+
+it('ends when visitors who ask by name are answered again', async () => {
+  const { visitors } = lab.context.explanations;
+  await lab.apply('by-name', SLOW, service());
+  await lab.advance(20);
+  await expect.poll(() => lab.context.explanations.objects.list('Service', 'by-name'), DELIVERY).toHaveLength(1);
+  visitors.start({ to: 'service/by-name/web' });
+  await lab.advance(3);
+  expect(visitors.status.failed).toBeGreaterThan(0);
+  await lab.advance(60);
+  visitors.stop();
+  await said('by-name').toMatch(FORGOTTEN);
+}, 60_000);
+
+it('outlasts the answer that came after its client had given up', async () => {
+  expect(await request('web.too-slow/cgi-bin/orders')).not.toContain('HTTP 200');
+  await lab.advance(30);
+  await said('too-slow').toMatch(/^warning: .*latest request .*did not respond/);
+});
+
+it('does not say of a Service that it had no endpoints, where only one node lacked them', async () => {
+  const nodePort = (await lab.cluster.client.get<Service>({ ...SERVICES, namespace: 'local' }, 'web'))!.spec!.ports![0]!
+    .nodePort!;
+  const { hostIP } = (await podOf('local', 'web')).status!;
+  const other = lab.cluster.sim.nodes.find(
+    ({ config }) => config.role === 'worker' && config.address !== hostIP,
+  )!.config;
+  expect(await request(`${other.address}:${nodePort} internet`)).not.toContain('HTTP 200');
+  await said('local').toMatch(
+    new RegExp(`^warning: .*had endpoints, but its rule on ${other.name} had none.*externalTrafficPolicy: Local`),
+  );
 });
 
 it('outlasts the visitors who saw it', async () => {

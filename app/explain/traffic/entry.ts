@@ -145,6 +145,20 @@ export function entryOfRequest(request: OwnRequest, context: Investigation): Ent
   return { ...destination, clients: [client], looksUpName: lookup !== undefined, isOpaque: !http };
 }
 
+/**
+ * The entry with the Service that was asked, where the name and the address tell of different ones. An ExternalName leads to
+ * another Service, and the name of a headless Service leads straight to a Pod.
+ */
+export function withAskedService(entry: Entry, dialled: string | undefined, context: Investigation): Entry {
+  const { url, clients } = entry;
+  const named = context.objects.get<Service>(serviceRefOf(url.hostname, clients[0]?.pod?.metadata.namespace));
+  if (named?.spec?.type === 'ExternalName') return { ...entry, ...destinationAt(url, dialled, undefined, context) };
+  const isHeadless = named?.spec?.clusterIP === 'None' && url.hostname.split('.')[0] === named.metadata.name;
+  const destination = isHeadless && !entry.hasProxy ? destinationAt(url, undefined, named, context) : undefined;
+  // Its Pods can be reached on ports that it does not list.
+  return destination?.port ? { ...entry, ...destination } : entry;
+}
+
 function clientOfRequest({ client: pod, node }: OwnRequest): Client {
   if (!pod) return { origin: node ? { type: 'node', node } : { type: INTERNET }, node, isMachine: true };
   const { namespace, name } = pod.metadata;
@@ -201,7 +215,8 @@ export function destinationAt(
     address,
     via,
     service,
-    port: service && tcpPorts(service).find(hasPort),
+    port:
+      service && tcpPorts(service).find((port) => hasPort(port) || (!address && portByName(service, port) === number)),
     hasProxy,
     rule: address === undefined ? undefined : matchingRule(url, address, rules),
   };

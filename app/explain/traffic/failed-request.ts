@@ -1,32 +1,55 @@
 // What a failed request says about the objects on its way, and which later request would take the same route.
 import type { Arrival, ConnectionOutcome } from '../../cluster/visitors.ts';
-import type { KubeObject, Pod, Service, Stored } from '../../contracts/k8s/index.ts';
+import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
+import type { Pod, Service, Stored } from '../../contracts/k8s/index.ts';
+import { isSame, workloadOf } from '../objects/workloads.ts';
 import { httpRules, matchingRule, plainPath } from '../request/http-rules.ts';
 import { rootOf } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
-import type { FailedAnswer, FailedRequest } from '../why/lifetime/seen-failure.ts';
+import { uidsWithOwners, type FailedAnswer, type FailedRequest } from '../why/lifetime/seen-failure.ts';
 import { selects } from '../why/recorded/history.ts';
 import { named } from '../why/words.ts';
-import type { Entry } from './entry.ts';
-import { causeGoneTest, reachedApp } from './gone-cause.ts';
+import { addressesOf, causeGoneTest, reachedApp } from './gone-cause.ts';
+import { heirsFinder } from './inherited-cause.ts';
 import type { Outcome } from './outcome.ts';
 import { whyFailed } from './why-failed.ts';
 
 /** An arrival, and what is only looked up for one that may matter. */
 export interface LaterRequest extends Arrival {
   readonly context: () => Investigation;
-  /** The uid of the workload whose Pod it reached. */
-  readonly workload: () => string | undefined;
+  /** The Pod that it reached. */
+  readonly pod: () => Stored<Pod> | undefined;
+  readonly workload: () => ObjectRef | undefined;
 }
 
-export interface RoutedFailure extends Omit<FailedRequest, 'at' | 'hasSucceededSince' | 'wasTriedSince'> {
+/** The Pod at which a request failed. */
+export interface FailedServer {
+  readonly pod: Stored<Pod>;
+  readonly workload: ObjectRef;
+  readonly isBehindProxy: boolean;
+}
+
+export interface RoutedFailure extends Omit<
+  FailedRequest,
+  'at' | 'hasSucceededSince' | 'wasTriedSince' | 'hasOtherPodSucceeded'
+> {
   /** A later failure with the same key replaces this one. */
   readonly key: string;
+  /** Undefined if it would have failed at any Pod, as behind a NetworkPolicy. */
+  readonly server: FailedServer | undefined;
   readonly isSameRoute: (later: LaterRequest) => boolean;
 }
 
-export const workloadOf = (pod: Stored<Pod>, context: Investigation): string =>
-  (context.owners({ ...pod, kind: 'Pod' }).at(-1) ?? pod).metadata.uid;
+export const failedServer = (pod: Stored<Pod>, context: Investigation, isBehindProxy = false): FailedServer => ({
+  pod,
+  workload: workloadOf({ ...pod, kind: 'Pod' }, context),
+  isBehindProxy,
+});
+
+export function isAtWorkload(later: LaterRequest, { workload }: FailedServer): boolean {
+  const reached = later.workload();
+  return reached !== undefined && isSame(reached, workload);
+}
 
 /** An app that works fails these too: a wrong port, protocol, path or method, no password, or the client's own policy. */
 function isClientsMistake({ code = 0, entry, connections }: Outcome): boolean {
@@ -38,60 +61,55 @@ function isClientsMistake({ code = 0, entry, connections }: Outcome): boolean {
   return code === 401 || code === 405 || (code > 400 && code < 500 && !isOwnPath);
 }
 
-/**
- * One failure for the Service or route that was asked, and one for the workload if its Pod was reached.
- * @param answer the error as that Pod gave it, whose path a proxy may have rewritten
- */
-export function failuresOf(
+/** @param answer the error as the app's Pod gave it, whose path a proxy may have rewritten */
+export function failureOf(
   outcome: Outcome,
   answer: FailedAnswer | undefined,
   context: Investigation,
-): RoutedFailure[] {
+): RoutedFailure | undefined {
   const { entry, code, connections, client } = outcome;
   // Without a rule, the Service is the controller's. Without a connection, the client's lookup is what failed.
   const asked = entry.hasProxy ? entry.rule?.owner : entry.service;
-  if ((entry.hasProxy && !asked) || connections.length === 0 || isClientsMistake(outcome)) return [];
   const app = reachedApp(outcome);
+  if (!(asked || (app && !entry.hasProxy)) || connections.length === 0 || isClientsMistake(outcome)) return undefined;
   // An app may serve its home page while another page fails.
   const path = app && (code === undefined || code >= 500) ? entry.url.pathname : undefined;
-  const failure = {
+  const atFault = app ?? (connections.at(-1)!.outcome.endsWith('-denied') ? undefined : outcome.pod);
+  const server = atFault && failedServer(atFault, context, entry.hasProxy);
+  const backends = (entry.rule?.backends ?? []).flatMap(({ service }) => context.objects.get<Service>(service) ?? []);
+  const way = [...(asked ? [asked] : []), ...backends.filter((one) => app && selects(one, app))];
+
+  const entersAlike = (later: LaterRequest): boolean =>
+    (!(app || entry.hasProxy) || later.http !== undefined) &&
+    (path === undefined || later.http?.path === path) &&
+    hasEntrance(outcome, later);
+  const asksAppAlike = (later: LaterRequest): boolean => {
+    if (!server || !later.http || !(app || entry.hasProxy) || !isAtWorkload(later, server)) return false;
+    if (answer) return later.http.path === answer.path;
+    // Without an answer, nothing shows the path that the proxy asked for.
+    return entry.hasProxy ? later.http.host === entry.url.hostname : later.http.path === entry.url.pathname;
+  };
+  return {
+    key: `${asked?.metadata.uid} ${entry.via} ${entry.url.host} ${entry.rule?.path} ${path} ${atFault?.metadata.uid}`,
+    way: way.map(({ metadata }) => metadata.uid),
+    app: app ? uidsWithOwners(app, context) : [],
     path,
+    server,
     pod: app ?? client.pod,
-    summary: pastSummary(outcome),
+    summary: pastSummary(outcome, context),
+    isSameRoute: (later) => entersAlike(later) || asksAppAlike(later),
     isCauseGone: causeGoneTest(outcome, answer, context),
-    explain(fresh: Investigation) {
+    heirs: heirsFinder(outcome, answer, context),
+    explain(fresh) {
       const root = rootOf(whyFailed(outcome, fresh)!);
       return root.state ? undefined : root;
     },
   };
-  const entersAlike = (later: LaterRequest): boolean =>
-    (!(app || entry.hasProxy) || later.http !== undefined) &&
-    (path === undefined || later.http?.path === path) &&
-    hasEntrance(entry, later);
-  const key = `${asked?.metadata.uid} ${entry.via} ${entry.url.host} ${entry.rule?.path} ${path}`;
-  if (!app) return asked ? [{ ...failure, key, uids: uidsOf([asked]), isSameRoute: entersAlike }] : [];
-
-  const workload = workloadOf(app, context);
-  const pathAtApp = answer?.path ?? (entry.hasProxy ? undefined : entry.url.pathname);
-  const asksAppAlike = (later: LaterRequest): boolean =>
-    later.http !== undefined && later.http.path === pathAtApp && later.workload() === workload;
-  // Another workload behind the same Service, such as the stable one beside a canary, says nothing about this one.
-  const reachesAppAlike = (later: LaterRequest): boolean =>
-    asksAppAlike(later) || (entersAlike(later) && (entry.hasProxy || later.workload() === workload));
-  const backends = (entry.rule?.backends ?? []).flatMap(({ service }) => context.objects.get<Service>(service) ?? []);
-  const behind = [...backends.filter((one) => selects(one, app)), app, ...context.owners({ ...app, kind: 'Pod' })];
-  return [
-    { ...failure, key, uids: uidsOf([asked]), isSameRoute: (later) => entersAlike(later) || asksAppAlike(later) },
-    { ...failure, key: `${key} ${app.metadata.uid}`, uids: uidsOf(behind), isSameRoute: reachesAppAlike },
-  ];
 }
 
-/** A Node owns its static Pods, and is not to blame for their answers. */
-const uidsOf = (objects: readonly (Stored<KubeObject> | undefined)[]): Set<string> =>
-  new Set(objects.flatMap((object) => (object && object.kind !== 'Node' ? object.metadata.uid : [])));
-
 /** Whether it came in by the same rule of a route, or by the same port of a Service. */
-function hasEntrance({ url, address, via, port, rule }: Entry, later: LaterRequest): boolean {
+function hasEntrance(outcome: Outcome, later: LaterRequest): boolean {
+  const { url, address, via, port, rule } = outcome.entry;
   const metServiceRule = later.dialled !== later.address;
   if (rule) {
     // The controller passes a request on straight to a Pod, with the same host and perhaps another path.
@@ -102,7 +120,7 @@ function hasEntrance({ url, address, via, port, rule }: Entry, later: LaterReque
   }
   // A load balancer hands its connections to the node port of any node.
   if (via === 'node-port' || via === 'balancer') return metServiceRule && later.dialledPort === port?.nodePort;
-  return later.dialled === address && later.dialledPort === Number(url.port || 80);
+  return later.dialledPort === Number(url.port || 80) && addressesOf(outcome, later.context()).includes(later.dialled);
 }
 
 const UNANSWERED: Record<ConnectionOutcome, (server: string, port: number) => string> = {
@@ -115,7 +133,7 @@ const UNANSWERED: Record<ConnectionOutcome, (server: string, port: number) => st
   lost: (server) => `${server} could not be reached.`,
 };
 
-function pastSummary(outcome: Outcome): string {
+function pastSummary(outcome: Outcome, context: Investigation): string {
   const { entry, code, connections } = outcome;
   const app = reachedApp(outcome);
   const last = connections.at(-1)!;
@@ -123,5 +141,8 @@ function pastSummary(outcome: Outcome): string {
   if (app) return code === undefined ? `${nameOf(app)} did not respond.` : `${nameOf(app)} answered with HTTP ${code}.`;
   if (code !== undefined && last.outcome === 'connected')
     return `The ${entry.rule?.gateway ? 'Gateway' : 'Ingress'} controller answered with HTTP ${code}.`;
+  // A node's rule can lack them alone: under a traffic policy of Local, or while kube-proxy is behind.
+  if (last.outcome === 'no-endpoints' && entry.service && context.endpoints(entry.service, entry.port?.name).length > 0)
+    return `The Service had endpoints, but its rule on ${last.ruleNode} had none.`;
   return UNANSWERED[last.outcome](last.pod ? nameOf(last.pod) : `The address ${last.address}`, last.port);
 }

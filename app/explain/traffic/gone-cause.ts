@@ -10,6 +10,7 @@ import { plainPath, type HttpRule, type WeightedBackend } from '../request/http-
 import { INTERNET } from '../request/source.ts';
 import { causeInLog } from '../why/causes/log-causes.ts';
 import { outdatedBalancer } from '../why/causes/outdated-balancer.ts';
+import { firstFinding, type Finding } from '../why/finding.ts';
 import type { Investigation } from '../why/investigation.ts';
 import { podWouldConnect } from '../why/lifetime/calls.ts';
 import type { FailedAnswer, SeenFailure } from '../why/lifetime/seen-failure.ts';
@@ -26,19 +27,25 @@ export const reachedApp = ({ pod, connections }: Outcome): Stored<Pod> | undefin
 
 /** @param then the cluster when the request failed */
 export function causeGoneTest(outcome: Outcome, answer: FailedAnswer | undefined, then: Investigation): Test {
-  const { entry } = outcome;
   const app = reachedApp(outcome);
   const failedAt = then.now;
-  const isLoggedCauseGone = app && answer && loggedCauseTest(app, answer, then);
+  const isLoggedCauseGone = answer && loggedCauseTest(answer, then);
   return (context) => {
-    const destination = destinationAt(entry.url, entry.address, entry.service, context);
-    // The same request would now be the client's mistake.
-    if (entry.rule ? !destination.rule : entry.service && !destination.port) return true;
-    if (hasLostItsRule(outcome, destination)) return true;
-    if (!app) return wouldReachApp(outcome, destination, failedAt, context);
-    if (entry.service && !leadsTo(app, destination, context)) return true;
+    if (!isStillOnRoute(outcome, app, context)) return true;
+    if (!app) return wouldReachApp(outcome, failedAt, context);
     return [answer?.isCauseGone, isLoggedCauseGone].some((test) => test?.(context)) || reachesBackend(outcome, context);
   };
+}
+
+const destinationNow = ({ url, address, service }: Entry, context: Investigation): Destination =>
+  destinationAt(url, address, service && context.objects.get<Service>(refOf(service)), context);
+
+/** False if the same request would now be the client's mistake, or could not get to this Pod. */
+export function isStillOnRoute(outcome: Outcome, pod: Stored<Pod> | undefined, context: Investigation): boolean {
+  const { entry } = outcome;
+  const destination = destinationNow(entry, context);
+  if (entry.rule ? !destination.rule : entry.service && !destination.port) return false;
+  return !hasLostItsRule(outcome, destination) && (!pod || !entry.service || leadsTo(pod, destination, context));
 }
 
 /** A 4xx counts only for a rule's own path. Once no rule has that path, the request would be the client's mistake. */
@@ -46,15 +53,33 @@ function hasLostItsRule({ code = 0, entry }: Outcome, { rule }: Destination): bo
   return code > 400 && code < 500 && rule !== undefined && plainPath(rule) !== entry.url.pathname;
 }
 
-/** The lines are kept, because newer ones push them out of the log's end, and that repairs nothing. */
-function loggedCauseTest(pod: Stored<Pod>, { since, at }: FailedAnswer, then: Investigation): Test {
+interface ContainerLines {
+  readonly container: string;
+  readonly lines: readonly string[];
+}
+
+/** What a Pod logged while it worked on a request. */
+export function linesDuring({ pod, since, at }: FailedAnswer, then: Investigation): ContainerLines[] {
   const isDuring = (time = NaN): boolean => since <= time && time <= at;
-  const logs = (pod.spec?.containers ?? []).map((container) => {
-    const log = then.log({ pod: refOf({ ...pod, kind: 'Pod' }), container: container.name, previous: false });
+  return (pod.spec?.containers ?? []).map(({ name: container }) => {
+    const log = then.log({ pod: refOf(pod), container, previous: false });
     return { container, lines: log.filter((_, index) => isDuring(log.times?.[index])) };
   });
-  const hasCause: Test = (context) =>
-    logs.some(({ container, lines }) => causeInLog({ ...pod, kind: 'Pod' }, container, lines, context));
+}
+
+export const causeInLines = (
+  pod: Stored<Pod>,
+  logs: readonly ContainerLines[],
+  context: Investigation,
+): Finding | undefined =>
+  firstFinding(pod.spec?.containers, (container) =>
+    causeInLog(pod, container, logs.find((log) => log.container === container.name)?.lines ?? [], context),
+  );
+
+/** The lines are kept, because newer ones push them out of the log's end, and that repairs nothing. */
+function loggedCauseTest(answer: FailedAnswer, then: Investigation): Test {
+  const logs = linesDuring(answer, then);
+  const hasCause: Test = (context) => causeInLines(answer.pod, logs, context) !== undefined;
   return hasCause(then) ? (context) => !hasCause(context) : () => false;
 }
 
@@ -76,16 +101,28 @@ function reachesBackend({ pod, connections }: Outcome, context: Investigation): 
   return ports.every((port) => podWouldConnect(pod, last.dialled, port, context));
 }
 
-function wouldReachApp(outcome: Outcome, destination: Destination, failedAt: number, context: Investigation): boolean {
-  const { client, connections, code } = outcome;
+export function wouldReachApp(outcome: Outcome, failedAt: number, context: Investigation): boolean {
+  const { entry, client, connections, code } = outcome;
+  const destination = destinationNow(entry, context);
   const { rule } = destination;
-  if (!wouldEnter(client, destination, context)) return false;
+  if (!wouldEnter(client, destination, addressesOf(outcome, context), context)) return false;
   if (!rule) return true;
   // The controller itself turned the request down, for a reason that lies in the route.
   if (code !== undefined && code < 500) return lastWriteOf(rule.owner) > failedAt;
   const proxy = connections.find(({ pod }) => pod)?.pod;
   const backends = backendsOf(rule);
   return backends.length > 0 && backends.every((backend) => wouldServe(backend, proxy, context));
+}
+
+/** What the same request would dial now, whether it named its destination or gave its address. */
+export function addressesOf({ entry, connections }: Outcome, context: Investigation): string[] {
+  const named = !entry.address && entry.service && context.objects.get<Service>(refOf(entry.service));
+  const clusterIP = named ? named.spec?.clusterIP : undefined;
+  if (!named || clusterIP !== 'None') return [clusterIP ?? connections[0]!.dialled];
+  return context
+    .slices(named)
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .flatMap(({ addresses, conditions }) => (conditions?.ready === false ? [] : addresses));
 }
 
 function senderOf({ pod, node, isMachine }: Client): Sender {
@@ -95,12 +132,14 @@ function senderOf({ pod, node, isMachine }: Client): Sender {
 
 function wouldEnter(
   client: Client,
-  { url, address, via, service, port }: Destination,
+  { url, via, service, port }: Destination,
+  addresses: readonly string[],
   context: Investigation,
 ): boolean {
   const connects = (from: Sender, to: string | undefined, number: number | undefined): boolean =>
     Boolean(to && number && context.cluster.capability('visitors')?.wouldConnect(from, to, number));
-  if (!connects(senderOf(client), address, Number(url.port || 80))) return false;
+  const accepts = (address: string): boolean => connects(senderOf(client), address, Number(url.port || 80));
+  if (addresses.length === 0 || !addresses.every(accepts)) return false;
   if (via !== 'balancer' || !service) return true;
   // A load balancer accepts a connection also when it can hand it to nobody.
   if (outdatedBalancer(service, context)) return false;

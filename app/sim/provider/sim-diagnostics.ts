@@ -17,6 +17,7 @@ import { RESTART_MS } from '../node/services.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
 import { componentSettings, joinedServers } from './component-settings.ts';
+import { latestChange } from './latest-change.ts';
 
 const ADMIN = { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins', 'system:authenticated'] };
 
@@ -101,6 +102,7 @@ export function simDiagnostics(
       joinedServers(sim())
         .map(({ component }) => policyDifference(policy, component.settings?.audit?.policy ?? { rules: [] }))
         .find(Boolean),
+    latestChange: () => latestChange(sim().timeline.entries),
     versions: (object) => storedVersions(sim(), object),
   };
 }

@@ -1,8 +1,11 @@
-import type { CronJob, Job, Stored } from '../../../contracts/k8s/index.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { CronJob, Job, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { eventTime } from '../../objects/object-index.ts';
+import { isActive } from '../../objects/pods.ts';
 import { creationRefused } from '../causes/admission.ts';
 import { controllerDown } from '../causes/components.ts';
-import { about, faultOnly, resultOf, type Analyzer, type Finding } from '../finding.ts';
+import { replacedImage } from '../causes/older-template.ts';
+import { about, faultOnly, involvesMachine, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { counted, named } from '../words.ts';
 
@@ -30,13 +33,27 @@ export const cronJobAnalyzer: Analyzer<CronJob> = {
     const latest = jobs.find((job) => job.status?.completionTime ?? faultOnly(context.diagnose(job)));
     return (
       resultOf(
-        latest && faultOnly(context.diagnose(latest)),
+        latest && faultOfRun(latest, cronJob, context),
         cronJob,
         `The latest run of ${named(cronJob)} did not succeed.`,
       ) ?? outlastsSchedule(cronJob, jobs, context)
     );
   },
 };
+
+/** A Job keeps the template that it was created from, so correcting the CronJob does not help one that is stuck. */
+function faultOfRun(job: Stored<Job>, cronJob: Stored<CronJob>, context: Investigation): Finding | undefined {
+  const fault = faultOnly(context.diagnose(job));
+  const template = cronJob.spec?.jobTemplate.spec?.template.spec;
+  const pod = context.children<Pod>(job, 'Pod').find(isActive);
+  if (!fault || !pod || !template || involvesMachine(fault)) return fault;
+  if (isDeepStrictEqual(job.spec?.template.spec, template)) return fault;
+  const reach = `A change of ${named(cronJob)} reaches only new Jobs`;
+  const images = replacedImage(pod, template);
+  if (!images) return about(job, `${named(job)} still has an older template. ${reach}.`, { because: fault });
+  const summary = `${named(job)} still has the image ${images.old}, which cannot be pulled. ${reach}, so delete the old ones.`;
+  return about(job, summary, { evidence: [`The template now has image ${images.fresh}.`] });
+}
 
 /** Runs that take longer than the time between them pile up or, under Forbid, block the next. @param jobs newest first */
 function outlastsSchedule(
@@ -57,12 +74,15 @@ function outlastsSchedule(
   if (!isBlocking && active.length < PILE_SIZE) return undefined;
   const minutes = counted(Math.round(context.ageMs(creationTimestamp) / 60_000), 'minute');
   const remedy = oldest.spec?.activeDeadlineSeconds ? '' : ' No activeDeadlineSeconds ends it.';
-  const effect = isBlocking ? 'skips its runs' : `has ${active.length} Jobs running at once`;
+  const stuck = faultOfRun(oldest, cronJob, context);
+  const pile = `has ${active.length} Jobs ${stuck ? 'that have not finished' : 'running at once'}`;
+  const effect = isBlocking ? 'skips its runs' : pile;
   return resultOf(
-    about(
-      oldest,
-      `${named(oldest)} is still running after ${minutes}, past the next time in the schedule "${schedule}".${remedy}`,
-    ),
+    stuck ??
+      about(
+        oldest,
+        `${named(oldest)} is still running after ${minutes}, past the next time in the schedule "${schedule}".${remedy}`,
+      ),
     cronJob,
     `${named(cronJob)} ${effect} (concurrencyPolicy: ${concurrencyPolicy}).`,
   );

@@ -11,6 +11,7 @@ import { refOf } from '../../objects/object-source.ts';
 import { claimsOf } from '../../objects/pods.ts';
 import { controllerDown } from '../causes/components.ts';
 import { nodeDown } from '../causes/node-down.ts';
+import { whyStillRunning } from '../causes/stop-signal.ts';
 import { about, firstFinding, resultOf, type Analyzer, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
 import { named } from '../words.ts';
@@ -24,10 +25,7 @@ export const deletionAnalyzer: Analyzer = {
       firstFinding(finalizers, (finalizer) => heldBy(finalizer, object, context)) ??
       (object.kind === 'Pod' ? nodeDown((object as Pod).spec?.nodeName, context) : undefined) ??
       (object.kind === 'Namespace' ? namespaceNotEmpty(object, context) : undefined) ??
-      context.inProgress(
-        object,
-        object.kind === 'Pod' ? 'Its containers have a grace period to shut down.' : 'It is being cleaned up.',
-      );
+      context.inProgress(object, object.kind === 'Pod' ? whyStillRunning(object, context) : 'It is being cleaned up.');
     return about(object, `${named(object)} is Terminating.`, { because });
   },
 };

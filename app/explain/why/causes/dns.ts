@@ -90,6 +90,7 @@ export function nameUnresolved(
   context: Investigation,
   node = pod?.spec?.nodeName,
 ): Finding | undefined {
+  if (/[:/]/.test(host)) return moreThanName(host, pod);
   const outside = pod && noInternet([host], pod, context);
   const resolver = pod && ownResolver(pod);
   // Any resolver can answer for the internet, so dnsPolicy is no cause there.
@@ -105,6 +106,14 @@ export function nameUnresolved(
   if (service) return service.spec?.clusterIP === 'None' ? endpointsProblem(service, context) : addressAsAlias(service);
   const isClusterName = host.includes('.svc') || context.objects.get({ kind: 'Namespace', name: ref.namespace ?? '' });
   return isClusterName ? context.missing(ref) : undefined;
+}
+
+/** A URL, or a name with a port, given to a program that takes only a host. */
+function moreThanName(text: string, pod: Stored<Pod> | undefined): Finding | undefined {
+  const url = text.includes('://') ? text : `tcp://${text}`;
+  const name = URL.canParse(url) && new URL(url).hostname;
+  if (!pod || !name || isIP(text)) return undefined;
+  return about(pod, `It looks up ${text} as a host name, and a name has no scheme, port or path. Use ${name} alone.`);
 }
 
 /** The API server accepts an IP address as an externalName, because digits are valid in a DNS name. */

@@ -6,8 +6,17 @@ const REASONS: Readonly<Record<ApiRefusal['kind'], string>> = {
   address: 'no API server answers at the address in the kubeconfig that it started with',
   authority: "the CA in the kubeconfig that it started with did not sign the API server's certificate",
   credential: 'the API server does not accept the credential that it started with',
+  anonymous: 'the kubeconfig that it started with has no credential, so the API server takes it for an anonymous user',
   permission: 'its user lacks a permission that it needs',
 };
+
+function kubeconfigOf(name: string, node: string | undefined, context: Investigation): string | undefined {
+  const pod = context
+    .activePods('kube-system', { matchLabels: { component: name } })
+    .find(({ spec }) => !node || spec?.nodeName === node);
+  const path = /--kubeconfig=(\S+)/.exec(pod?.spec?.containers[0]?.command?.join(' ') ?? '')?.[1];
+  return path && `Its kubeconfig is ${path} on ${pod?.spec?.nodeName}.`;
+}
 
 /** A component that runs, and whose log says that it cannot use the API server. */
 export function lockedOut(id: string, context: Investigation): Finding | undefined {
@@ -23,6 +32,7 @@ export function lockedOut(id: string, context: Investigation): Finding | undefin
     return {
       summary: `${title} runs, but ${REASONS[refusal.kind]}.${cure} Its log says: ${refusal.line}`,
       component: id,
+      evidence: [refusal.kind === 'anonymous' ? kubeconfigOf(name, node, context) : undefined],
     };
   });
 }

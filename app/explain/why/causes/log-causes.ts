@@ -24,7 +24,7 @@ const NO_INTERPRETER_LINE =
   'Linux cannot run the command: it is a script that does not begin with a #! line, or a binary for another processor.';
 const NO_PROGRAM = /([^\s":]+)"?: (?:command |executable file )?not found/;
 const UNRESOLVED_NAME =
-  /(?:bad address|resolve host:?|can't resolve|can't find|lookup|not found in upstream|translate host name|server host) ['"]?([a-z][\w.-]*)/i;
+  /(?:bad address|resolve host:?|can't resolve|can't find|lookup|not found in upstream|translate host name|server host) ['"]?([a-z][\w.-]*(?::\/\/[^\s'"]*[\w/])?)/i;
 
 /** The cause that rests on the latest of these lines, with that line as its evidence. */
 export function restingOn(
@@ -80,7 +80,7 @@ const missingFile: LogRule = (pod, container, line, context) => {
   if (!mounted) return hiddenProgram(path ?? '', pod, container, context) ?? interpreterNotFound(pod, path);
   const neighbour = mounted.volume.emptyDir && standInNeighbour(pod, container, context);
   if (neighbour) return neighbour;
-  if (line.includes('directory index of')) return noIndexPage(mounted, pod);
+  if (line.includes('directory index of')) return noIndexPage(mounted, pod, container, context);
   return (line.startsWith('exec ') ? missingInterpreter(mounted, pod) : undefined) ?? fileNotMounted(mounted, pod);
 };
 

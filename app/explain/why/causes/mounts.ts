@@ -1,3 +1,4 @@
+import type { ContainerInputs } from '../../../cluster/diagnostics.ts';
 import type { ConfigMap, Container, Pod, Stored } from '../../../contracts/k8s/index.ts';
 import { about, type Finding } from '../finding.ts';
 import type { Investigation } from '../investigation.ts';
@@ -76,6 +77,9 @@ export function fileNotMounted({ path, mount, source, files }: MountedPath, pod:
   return about(pod, summary, { evidence: [...evidence, 'A mount with subPath adds one file and hides nothing else.'] });
 }
 
+const inputsOf = (pod: Stored<Pod>, { name }: Container, { cluster }: Investigation): ContainerInputs | undefined =>
+  cluster.capability('diagnostics')?.containerInputs(pod.spec?.nodeName ?? '', pod.metadata.uid, name);
+
 /** A program that was not found, because a mount covers it. Only the simulator knows an image's files. */
 export function hiddenProgram(
   program: string,
@@ -85,9 +89,7 @@ export function hiddenProgram(
 ): Finding | undefined {
   const { name, volumeMounts } = container;
   if (!volumeMounts) return undefined;
-  const inputs = context.cluster
-    .capability('diagnostics')
-    ?.containerInputs(pod.spec?.nodeName ?? '', pod.metadata.uid, name);
+  const inputs = inputsOf(pod, container, context);
   const path = inputs
     ? inputs.mountHiding(program)
     : volumeMounts.find(({ mountPath }) => PROGRAM_FOLDER.test(mountPath))?.mountPath;
@@ -113,8 +115,15 @@ export function missingInterpreter({ path, source, files }: MountedPath, pod: St
 export function noIndexPage(
   { path, mount, volume, source, files }: MountedPath,
   pod: Stored<Pod>,
+  container: Container,
+  context: Investigation,
 ): Finding | undefined {
-  if (path !== withoutSlash(mount.mountPath) || files?.names.includes('index.html')) return undefined;
+  if (path !== withoutSlash(mount.mountPath)) return undefined;
+  // No object says what another kind of volume holds, but the simulator can look.
+  const hasIndex = files
+    ? files.names.includes('index.html')
+    : inputsOf(pod, container, context)?.readFile?.(`${path}/index.html`) !== undefined;
+  if (hasIndex) return undefined;
   const onNode = volume.hostPath && `The volume is ${volume.hostPath.path} on node ${pod.spec?.nodeName}.`;
   return about(pod, `Requests get 403 Forbidden: the ${source} is mounted at ${path} and has no index.html.`, {
     evidence: ["A mount hides the image's own files.", onNode, files && `Its files: ${listed(files.names)}`],

@@ -49,14 +49,28 @@ export function olderTemplate(pod: Stored<Pod>, context: Investigation, fault?: 
   const summary = `${named(pod)} still has an older Pod template, and ${named(set)} does not replace it.`;
   if (!fault) return about(set, summary);
   // An image that the template no longer names needs no correction. Any other fault may be in the new template too.
-  const unpulled = containerStatusesOf(pod).find(({ state }) => state?.waiting?.reason?.includes('Image'));
-  const [old, fresh] = [pod.spec, template].map((one) => containersOf(one).find(({ name }) => name === unpulled?.name));
-  if (old?.image !== fresh?.image)
+  const images = replacedImage(pod, template);
+  if (images)
     return about(set, `${summary} ${DELETE}`, {
-      evidence: [`The Pod has image ${old?.image}, and the template ${fresh?.image}.`],
+      evidence: [`The Pod has image ${images.old}, and the template ${images.fresh}.`],
     });
-  const stage = pod.spec?.nodeName ? (unpulled ? PULL : RUN) : PLACEMENT;
+  const stage = pod.spec?.nodeName ? (unpulledOf(pod) ? PULL : RUN) : PLACEMENT;
   return about(set, [summary, ...adviceFor(pod, template, stage, context)].join(' '), { because: fault });
+}
+
+const unpulledOf = (pod: Stored<Pod>): string | undefined =>
+  containerStatusesOf(pod).find(({ state }) => state?.waiting?.reason?.includes('Image'))?.name;
+
+/** The image that a Pod cannot pull, if the template names another by now. */
+export function replacedImage(
+  pod: Stored<Pod>,
+  template: PodSpec,
+): Record<'old' | 'fresh', string | undefined> | undefined {
+  const unpulled = unpulledOf(pod);
+  const [old, fresh] = [pod.spec, template].map(
+    (one) => containersOf(one).find(({ name }) => name === unpulled)?.image,
+  );
+  return old === fresh ? undefined : { old, fresh };
 }
 
 /** Deleting a Pod can cost its data, so it is advised only where the template has changed what the fault depends on. */

@@ -94,7 +94,7 @@ function failedCall(call: Run & Call, context: Investigation): DiagnosisNote {
   });
 }
 
-function causeOfCall(
+export function causeOfCall(
   pod: Stored<Pod>,
   host: string,
   port: number | undefined,

@@ -20,6 +20,14 @@ it('quotes an error that keeps coming, also between a loop’s other lines', () 
   expect(errorIn(thrice('ERROR cannot save order 7'))).toBe('ERROR cannot save order 7');
 });
 
+it.each([
+  'sh: curl: not found',
+  '/bin/sh: 1: curl: not found',
+  'bash: line 3: jq: command not found',
+  '/scripts/report: line 2: curl: not found',
+  'sh: eval: curl: not found',
+])('takes the words of a shell for an error: %s', (line) => expect(errorIn(thrice(line))).toBe(line));
+
 it('ends when the next error is overdue, or the program prints something new', () => {
   expect(errorIn(thrice(REFUSED), 30)).toBeUndefined();
   expect(errorIn([...thrice(REFUSED), ['{"kind":"PodList"}']])).toBeUndefined();
@@ -28,6 +36,7 @@ it('ends when the next error is overdue, or the program prints something new', (
 it.each([
   'checked 4 files, 0 errors',
   'INFO last error: none',
+  'refresh: order-7: not found',
   'WARN retrying after error: busy',
   '2026/01/01 00:00:00 [error] 29#29: *1 open() "/usr/share/nginx/html/typo" failed (2: No such file or directory)',
 ])('takes no failure from: %s', (line) => expect(errorIn(thrice(line))).toBeUndefined());

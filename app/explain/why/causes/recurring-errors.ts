@@ -16,9 +16,15 @@ import { isFrequent, stillRecurs } from './recurrence.ts';
 /** nginx logs a client's mistyped path as an error. */
 const OF_CLIENT = /open\(\) ".*" failed \(2: /;
 
+/** A shell gives its own name, or a script's name and line, and no level: `sh: curl: not found`. */
+const OF_SHELL = /^(?:(?:\S*[/.])?(?:a|ba|da)?sh: |\S+: (?:line )?\d+: )(?:\w+: )?\S+: (?:command )?not found$/;
+
 /** Stricter than for a crash, because a working program may print "0 errors". */
 const announcesError = (line: string): boolean =>
-  !isHarmless(line) && !isWarning(line) && !OF_CLIENT.test(line) && (isLabelledError(line) || /\berror: /i.test(line));
+  !isHarmless(line) &&
+  !isWarning(line) &&
+  !OF_CLIENT.test(line) &&
+  (isLabelledError(line) || /\berror: /i.test(line) || OF_SHELL.test(line));
 
 /**
  * The latest error, if it still recurs. A line of a new form after it shows that the program has got further.

@@ -8,7 +8,7 @@ import type { LogTail } from '../log-tail.ts';
 import { standingOf, type FailedAnswer } from './seen-failure.ts';
 
 /** nginx's error for a folder without an index page, with the path that was requested. */
-const NO_INDEX = /directory index of .*request: "\w+ ([^\s?]+)/;
+export const NO_INDEX = /directory index of .*request: "\w+ ([^\s?]+)/;
 const SERVED = /"GET ([^\s?]+)\S* HTTP\S+" [23]\d\d /;
 
 const withoutSlash = (path: string): string => path.replace(/\/$/, '');

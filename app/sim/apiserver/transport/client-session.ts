@@ -26,7 +26,7 @@ export interface ClientSessionOptions {
 
 /** Why a running component cannot use the API server. */
 export interface SessionRefusal {
-  readonly kind: 'address' | 'authority' | 'credential' | 'permission';
+  readonly kind: 'address' | 'authority' | 'credential' | 'anonymous' | 'permission';
   /** Parts of the errors that the component got. */
   readonly errors: readonly string[];
 }
@@ -67,7 +67,8 @@ export class ClientSession implements Session {
     if (this.#isUnauthorized) return { kind: 'credential', errors: ['Unauthorized'] };
     for (const [message, request] of this.#forbidden)
       if (authorizer.authorize(request).allowed) this.#forbidden.delete(message);
-    return this.#forbidden.size > 0 ? { kind: 'permission', errors: [...this.#forbidden.keys()] } : undefined;
+    const kind = this.#accepted?.user.name === 'system:anonymous' ? 'anonymous' : 'permission';
+    return this.#forbidden.size > 0 ? { kind, errors: [...this.#forbidden.keys()] } : undefined;
   }
 
   #authenticate(upstream: Upstream, { method, path }: TransportRequest): UserInfo {

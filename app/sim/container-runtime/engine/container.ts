@@ -115,6 +115,7 @@ export class Container {
   readonly #appRecord: AppRecord;
   #world: ContainerWorld | undefined;
   #worldOfExecs: ContainerWorld | undefined;
+  #askedToStop: ContainerActivity['stopSignal'];
   #main: Process | undefined;
   /** The first processes of `kubectl exec` sessions. */
   #sessions: WeakSet<Process> | undefined;
@@ -312,6 +313,8 @@ export class Container {
 
   signal(signal: Signal): void {
     if (this.#main?.ended === false) this.record({ type: 'signalled', signal });
+    if (this.#main && signal === this.stopSignal)
+      this.#askedToStop = { name: signal, at: this.#options.clock.now(), hasHandler: this.#main.handles(signal) };
     this.#main?.kill(signal);
   }
 
@@ -484,7 +487,8 @@ export class Container {
     const { longestCpuWaitMs } = this.cgroup;
     const { standIn } = this.#options.image;
     const isStandIn = (standIn && !standIn.modelVersion) || lacksRealProgram(this.cgroup);
-    return { app: this.#appRecord.activity, isStandIn, longestCpuWaitMs, failedConnections, failedLookups };
+    const stopSignal = this.state === 'running' ? this.#askedToStop : undefined;
+    return { app: this.#appRecord.activity, isStandIn, longestCpuWaitMs, failedConnections, failedLookups, stopSignal };
   }
 
   #outOfMemory(): void {

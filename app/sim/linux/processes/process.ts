@@ -377,6 +377,10 @@ export class Process {
     (this.#ignored ??= new Set()).add(signal);
   }
 
+  handles(signal: Signal): boolean {
+    return this.#handlers?.has(signal) ?? false;
+  }
+
   clearSignal(signal: Signal): void {
     this.#handlers?.delete(signal);
     this.#ignored?.delete(signal);
