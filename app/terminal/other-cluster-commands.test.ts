@@ -1,12 +1,22 @@
-import { expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { OtherClusterCommands } from './other-cluster-commands.ts';
 
 const WATCH = { tool: 'kubectl', target: 'work' };
 const LIST = { tool: 'helm', target: 'staging' };
 
+afterEach(() => void vi.restoreAllMocks());
+
+function commandsAmong(alive: ReadonlySet<number>): OtherClusterCommands {
+  vi.spyOn(process, 'kill').mockImplementation((pid) => {
+    if (!alive.has(pid)) throw new Error('kill ESRCH');
+    return true;
+  });
+  return new OtherClusterCommands();
+}
+
 test('a command counts while it runs, and after its end until the next Enter', () => {
   const alive = new Set([1]);
-  const commands = new OtherClusterCommands((pid) => alive.has(pid));
+  const commands = commandsAmong(alive);
   commands.add(1, WATCH);
   expect([commands.noteEnter(), commands.latest]).toEqual([false, WATCH]);
   alive.clear();
@@ -15,7 +25,7 @@ test('a command counts while it runs, and after its end until the next Enter', (
 });
 
 test('a background job is named again when a later command is forgotten', () => {
-  const commands = new OtherClusterCommands((pid) => pid === 1);
+  const commands = commandsAmong(new Set([1]));
   commands.add(1, WATCH);
   commands.add(2, LIST);
   expect(commands.latest).toBe(LIST);

@@ -3,11 +3,6 @@ import type { OtherClusterCommand } from '../contracts/ipc/index.ts';
 /** The commands of one terminal that went to another cluster. Each counts until it has ended and another line is entered. */
 export class OtherClusterCommands {
   readonly #byPid = new Map<number, OtherClusterCommand>();
-  readonly #isAlive: (pid: number) => boolean;
-
-  constructor(isAlive = isProcessAlive) {
-    this.#isAlive = isAlive;
-  }
 
   get latest(): OtherClusterCommand | undefined {
     return [...this.#byPid.values()].at(-1);
@@ -19,13 +14,13 @@ export class OtherClusterCommands {
 
   /** @returns whether any was forgotten */
   noteEnter(): boolean {
-    const ended = [...this.#byPid.keys()].filter((pid) => !this.#isAlive(pid));
+    const ended = [...this.#byPid.keys()].filter((pid) => !isAlive(pid));
     for (const pid of ended) this.#byPid.delete(pid);
     return ended.length > 0;
   }
 }
 
-function isProcessAlive(pid: number): boolean {
+function isAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch {

@@ -13,6 +13,11 @@ describe.skipIf(process.platform === 'win32')('what a terminal printed', () => {
   beforeEach(() => void (shell = new TestShell('bash')));
   afterEach(() => shell.dispose());
 
+  async function restart(): Promise<void> {
+    await shell.sessions.end();
+    shell.sessions = shell.newSessions();
+  }
+
   const filesWith = (text: string): string[] =>
     readdirSync(shell.home, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
@@ -39,7 +44,7 @@ describe.skipIf(process.platform === 'win32')('what a terminal printed', () => {
   test('is gone after a restart, while the folder and the history come back', async () => {
     await shell.open();
     await shell.run(`mkdir sub; cd sub; ${PRINT_TOKEN}`);
-    await shell.restart();
+    await restart();
     await shell.open();
     expect(shell.output).not.toMatch(/hunter2|restored/);
     expect(shell.status.cwd).toBe(path.join(shell.home, 'workspaces/one/sub'));
@@ -68,7 +73,7 @@ describe.skipIf(process.platform === 'win32')('what a terminal printed', () => {
     });
 
     test('is shown, and moves from the disk to memory once the terminal is used', async () => {
-      await shell.restart();
+      await restart();
       await shell.open();
       expect(shell.output).toContain('hunter2');
       expect(filesWith('hunter2')).toEqual([SCREEN_FILE]);

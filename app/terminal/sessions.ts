@@ -325,10 +325,8 @@ export class TerminalSessions implements Disposable {
 
   #suspend(id: string): void {
     const { request, session } = this.#terminals.get(id)!;
-    if (request.place === undefined) {
-      const isUsed = session.enteredAt !== undefined;
-      this.#saved.noteLeft(request.workspace, id, isUsed ? session.screen.scrollback() : undefined);
-    }
+    const scrollback = session.enteredAt === undefined ? undefined : session.screen.scrollback();
+    if (request.place === undefined) this.#saved.noteLeft(request.workspace, id, scrollback);
     this.#saveFolder(id);
     this.#hangUp(id);
   }

@@ -50,18 +50,13 @@ export class TestShell {
       POWERSHELL_TELEMETRY_OPTOUT: '1',
       ...environment,
     };
-    this.sessions = this.#newSessions();
+    this.sessions = this.newSessions();
     // A query may be answered after its terminal was closed.
     this.#window.onData((reply) => this.#session?.write(reply));
   }
 
-  /** As if Orrery was quit and started again. */
-  async restart(): Promise<void> {
-    await this.sessions.end();
-    this.sessions = this.#newSessions();
-  }
-
-  #newSessions(): TerminalSessions {
+  /** As after a restart of Orrery. */
+  newSessions(): TerminalSessions {
     const tools = path.join(this.home, 'tools');
     return new TerminalSessions({
       folders: { data: path.join(this.home, 'data'), tools, labCommand: path.join(tools, 'lab'), runtime: '/bin/sh' },

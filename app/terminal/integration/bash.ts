@@ -35,7 +35,7 @@ const RETURN_TRAP = '{ case ${FUNCNAME-}$__orrery_in_hooks in "") __orrery_insta
 const HOOKS = `${PLAIN_NAME_FUNCTION}
 unset __orrery_in_hooks
 __orrery_shell=bash __orrery_hook=${shellQuote(AT_PROMPT)} __orrery_debug_trap=${shellQuote(DEBUG_TRAP)}
-__orrery_in_hooks= __orrery_user_hooks=: __orrery_user_trap= __orrery_first_hooks= __orrery_entry_at_prompt=
+__orrery_line_mark=H __orrery_in_hooks= __orrery_user_hooks=: __orrery_user_trap= __orrery_first_hooks= __orrery_entry_at_prompt=
 __orrery_end_row() { :; }
 __orrery_return() { return "$1"; }
 __orrery_pause_trace() { __orrery_options=$-; set +x; }
@@ -82,6 +82,14 @@ __orrery_before_command() {
   __orrery_restore_path
   # Completion, key bindings, hooks, functions and sourced files trigger the trap too; none of them was typed.
   if [ -n "\${COMP_LINE-}\${READLINE_POINT-}$__orrery_in_hooks" ] || [ "\${#FUNCNAME[@]}" -gt 1 ]; then return 0; fi
+  # A loop comes here at every round, so a command that concerns nothing guarded takes a short way.
+  case $__orrery_typed$BASH_COMMAND in *alias* | *exec* | *__orrery_*) ;; *)
+    if [[ -n $__orrery_running ]] && ! __orrery_values_changed; then
+      __orrery_typed=$BASH_COMMAND
+      __orrery_restore_commands
+      return 0
+    fi
+  esac
   __orrery_adopt
   __orrery_note_typed "$BASH_COMMAND"
   case $BASH_COMMAND in *__orrery_*) __orrery_typed= ;; esac
@@ -115,7 +123,6 @@ __orrery_after_command() {
 }
 
 __orrery_newest_entry() { HISTTIMEFORMAT= builtin history 1; }
-
 __orrery_report_line() {
   local entry pattern='^ *[0-9]+[* ] (.*)$'
   entry=$(__orrery_newest_entry)
@@ -152,9 +159,6 @@ shopt -s checkwinsize
 __orrery_end_row() { [ -z "\${COLUMNS-}" ] || builtin printf '%*s\\r\\033[K' "$COLUMNS" ''; }
 `;
 
-/** Older versions of ConPTY can deliver a mark ahead of the text around it, so on Windows the screen is not read. */
-const lineMark = (platform: string): string => (platform === 'win32' ? 'E' : 'H');
-
 /** Completion scripts load at the first Tab, so that the prompt does not wait. bash 3.2 cannot retry, so they are called here. */
 const COMPLETION = `
 # The scripts of kubectl and helm need two functions of the bash-completion package. They take a flag with its value for
@@ -181,8 +185,8 @@ const guardFunctions = (platform: string): string => `${SCRIPT_HEADER}
 ${platform === 'win32' ? 'ORRERY_BIN=$(/usr/bin/cygpath -u "$ORRERY_BIN")' : ''}
 ${POSIX_FUNCTIONS}
 ${HOOKS}
-__orrery_line_mark=${lineMark(platform)}
-${platform === 'win32' ? '' : END_ROW}`;
+# Older versions of ConPTY can deliver a mark ahead of the text around it, so on Windows the screen is not read.
+${platform === 'win32' ? '__orrery_line_mark=E' : END_ROW}`;
 
 const AFTER_USER_FILES = `__orrery_in_hooks=1
 __orrery_install

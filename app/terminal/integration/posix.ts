@@ -62,8 +62,12 @@ __orrery_restore() {
     else builtin echo '${RESET_NOTICE}'; fi >/dev/tty
   fi
   __orrery_restore_path
-  ${RESTORE_HOOKS}
   if [ -n "\${ZSH_VERSION-}" ]; then export PROMPT_COMMAND='${BASH_HOOK}'; fi
+  __orrery_restore_commands
+}
+
+__orrery_restore_commands() {
+  ${RESTORE_HOOKS}
   { unalias ${commands} || :; unset -f ${commands} || :; } 2>/dev/null
   # No hook runs between "PATH=…" and its command. These do not stay, because "kill $!" would not reach a function's program.
   case $__orrery_typed in *PATH=* | *'path=('*)
