@@ -92,7 +92,7 @@ __orrery_before_command() {
   esac
   __orrery_adopt
   __orrery_note_typed "$BASH_COMMAND"
-  case $BASH_COMMAND in *__orrery_*) __orrery_typed= ;; esac
+  case $BASH_COMMAND in *__orrery_* | *ORRERY_SHELL_FILES*) __orrery_typed= ;; esac
   case $__orrery_first_hooks in *"$BASH_COMMAND"*) __orrery_typed= ;; esac
   if [[ -n $__orrery_typed && -z $__orrery_running ]]; then __orrery_start_line "$1"; else __orrery_restore; fi
 }
