@@ -176,9 +176,27 @@ export interface SnapshotView extends Moment {
   readonly automatic: boolean;
 }
 
-/** A revision (its last moment), a time (the last moment not after it), an entry of the timeline, or a snapshot by its name or id. */
+/** The learner has gone back and changed nothing since. The history from before the first rewind is still the listed one. */
+export interface SearchView {
+  /** Of the listed history. The search began at its last moment. */
+  readonly span: { readonly first: Moment; readonly last: Moment };
+  /** Where the last rewind led. */
+  readonly arrival: Moment;
+  /** Whether the cluster has reached this revision by itself during the search, apart from the listed history. */
+  hasPassed(revision: number): boolean;
+  /** A note as it was when the search began. */
+  recall<T extends object>(name: string): T | undefined;
+}
+
+/**
+ * A revision (its last moment), a time (the last moment not after it), an entry of the listed history, or a snapshot by its name
+ * or id. A revision is one of the history that leads to the present, unless `isListed` asks for the listed history.
+ */
 export type Destination =
-  { readonly revision: number } | { readonly at: number } | { readonly entry: number } | { readonly snapshot: string };
+  | { readonly revision: number; readonly isListed?: boolean | undefined }
+  | { readonly at: number }
+  | { readonly entry: number }
+  | { readonly snapshot: string };
 
 /**
  * The past: what it was, and the way back. Going somewhere replaces the whole cluster, its clock and its machines too; the
@@ -187,7 +205,12 @@ export type Destination =
 export interface SnapshotsCapability {
   /** From when on there is a way back. */
   readonly span: { readonly first: Moment; readonly last: Moment };
-  /** What was done in that time, oldest first. */
+  readonly search: SearchView | undefined;
+  /** Where undoing the last rewind leads: to where its search began. */
+  readonly undo: SnapshotView | undefined;
+  /** Defined if a history that was left used this revision for another moment. `snapshot` is its end, if it is still kept. */
+  leftWith(revision: number): { readonly snapshot: SnapshotView | undefined } | undefined;
+  /** The listed history, oldest first: what was done in that time, or in a search's. The next two also speak of it. */
   marks(): readonly Mark[];
   /** Oldest first. Empty if the history does not have the revision. */
   momentsOfRevision(revision: number): readonly NamedMoment[];

@@ -1,4 +1,12 @@
-import type { Cluster, Destination, NamedMoment, SnapshotsCapability } from '../cluster/cluster.ts';
+import { OrreryError } from '../base/errors/index.ts';
+import type {
+  Cluster,
+  Destination,
+  NamedMoment,
+  SearchView,
+  SnapshotsCapability,
+  SnapshotView,
+} from '../cluster/cluster.ts';
 import { gitStaysNote } from '../cluster/past/git-stays.ts';
 import type { LabCommand } from './command.ts';
 
@@ -11,8 +19,8 @@ export const historyCommand: LabCommand = {
   assistance: 'insight',
   run(_, { cluster }) {
     const snapshots = past(cluster);
-    const { span } = snapshots;
-    const { at, revision } = span.first;
+    const { search } = snapshots;
+    const { at, revision } = (search ?? snapshots).span.first;
     const lines = snapshots
       .marks()
       .slice(-HISTORY_LINES)
@@ -21,25 +29,33 @@ export const historyCommand: LabCommand = {
       `${'TIME'.padEnd(19)}  REVISION  WHAT`,
       ...lines,
       `You can go back as far as revision ${revision} (${timeOf(at)}).`,
+      ...(search ? searchNote(search) : []),
     ].join('\n');
   },
 };
 
 export const backCommand: LabCommand = {
   section: 'time',
-  usage: ['lab back TO                        Rewind to a revision, 5m (ago), a snapshot, or undo'],
+  usage: [
+    'lab back TO                        Rewind to a revision, 5m (ago) or a snapshot',
+    'lab back undo                      Return to where you began going back',
+  ],
   needs: 'snapshots',
   assistance: 'power',
   async run([to], { cluster }) {
     const snapshots = past(cluster);
     if (to === undefined) throw new Error('usage: lab back REVISION, 5m, SNAPSHOT or undo');
     const named = namedMoment(to, snapshots);
-    const reuse = named && reuseNote(to, named, snapshots);
+    const reuse = named ? [reuseNote(to, named, snapshots), rewoundNote(named, snapshots)] : [];
     const target = named ? { entry: named.entry } : destination(to, snapshots);
+    const before = snapshots.undo;
     const { at, revision } = await snapshots.goTo(target, new AbortController().signal);
-    const arrival = `The cluster is at revision ${revision} again, ${timeOf(at)}. To return, run: lab back undo`;
+    const { undo } = snapshots;
+    const wayBack =
+      undo && undo.id === before?.id ? `To return to where you began, at revision ${undo.revision}` : 'To return';
+    const arrival = `The cluster is at revision ${revision} again, ${timeOf(at)}. ${wayBack}, run: lab back undo`;
     const note = to !== 'undo' && gitStaysNote(cluster);
-    return [arrival, reuse, note].filter(Boolean).join('\n');
+    return [arrival, ...reuse, note].filter(Boolean).join('\n');
   },
 };
 
@@ -90,7 +106,13 @@ function namedMoment(to: string, snapshots: SnapshotsCapability): NamedMoment | 
   const moments = snapshots.momentsOfRevision(Number(revision));
   const wanted = `${Number(revision)}${part ?? ''}`;
   const found = moments.find(({ name, fullName }) => name === wanted || fullName === wanted);
-  if (found || !part) return found;
+  if (found) return found;
+  const left = snapshots.leftWith(Number(revision));
+  if (left?.snapshot && (part || !snapshots.search?.hasPassed(Number(revision))))
+    throw new OrreryError('unknown-moment', `Revision ${to} is in a history that you left when you went back.`, {
+      remedy: returnAdvice(left.snapshot),
+    });
+  if (!part) return undefined;
   throw new Error(`${to} is neither a snapshot nor a moment of the history. To list the moments, run: lab history`);
 }
 
@@ -104,13 +126,33 @@ function reuseNote(to: string, chosen: NamedMoment, snapshots: SnapshotsCapabili
   return `Because etcd was restored, it has had this revision more than once. This is ${chosen.fullName}, and not ${list}.`;
 }
 
+/** After a rewind, etcd counts the same numbers again, and the learner may remember the other moment. */
+function rewoundNote({ revision, name }: NamedMoment, snapshots: SnapshotsCapability): string | undefined {
+  const left = snapshots.leftWith(revision);
+  if (left) {
+    const note = `A history that you left when you went back had another revision ${revision}.`;
+    return left.snapshot ? `${note} ${returnAdvice(left.snapshot)}` : note;
+  }
+  if (!snapshots.search?.hasPassed(revision) || snapshots.marks().some((mark) => mark.name === name)) return undefined;
+  return `This is revision ${revision} from before you went back, and not the one that the cluster has passed since.`;
+}
+
+const returnAdvice = ({ name }: SnapshotView): string => `To return to that history, run: lab back "${name}"`;
+
+function searchNote({ arrival, span }: SearchView): string[] {
+  return [
+    `You have gone back to revision ${arrival.revision}. Until you change something, you can still go to every line.`,
+    `To return to where you began, at revision ${span.last.revision}, run: lab back undo`,
+  ];
+}
+
 /** `1234`, `5m`, `undo`, or a snapshot's name. */
 function destination(to: string, snapshots: SnapshotsCapability): Destination {
-  if (/^\d+$/.test(to)) return { revision: Number(to) };
+  if (/^\d+$/.test(to)) return { revision: Number(to), isListed: true };
   const [, count, unit] = /^(\d+)([smh])$/.exec(to) ?? [];
   if (unit) return { at: snapshots.span.last.at - Number(count) * UNITS[unit]! };
   if (to !== 'undo') return { snapshot: to };
-  const left = snapshots.list().findLast(({ automatic }) => automatic);
+  const left = snapshots.undo;
   if (!left) throw new Error('there is nothing to undo: you have not gone back yet');
   return { snapshot: left.id };
 }

@@ -37,6 +37,12 @@ test(
     await terminal.shows(/^deployment.apps\/web\n/);
 
     await page.getByRole('button', { name: 'Go back in time' }).press('Enter');
+    await expect(moment).toHaveAttribute('aria-valuetext', 'before clear; kubectl delete deployment web');
+    await moment.press('End');
+    await expect(moment).toHaveAttribute('aria-valuetext', 'where you began going back');
+    await expect(card).toContainText('Deployment web is removed');
+    await expect(window.part('Pod web-.*, namespace default, Running')).toBeHidden();
+    await page.screenshot({ path: testInfo.outputPath('past-forward.png') });
     await card.getByRole('button', { name: /^Return to revision/ }).press('Enter');
     await expect(card).toBeHidden();
     await terminal.type('clear; kubectl get deployment web');

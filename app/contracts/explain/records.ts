@@ -11,7 +11,11 @@ export interface StoredRecord extends ObjectDescription {
 export interface RecordRequests {
   /** Of the present, or of a revision. */
   'records:view': [
-    Scope & { readonly revision?: number | undefined; readonly named?: readonly string[] | undefined },
+    Scope & {
+      readonly revision?: number | undefined;
+      readonly isListed?: boolean | undefined;
+      readonly named?: readonly string[] | undefined;
+    },
     readonly StoredRecord[],
   ];
 }

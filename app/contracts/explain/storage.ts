@@ -35,5 +35,8 @@ export interface StorageChain {
 
 export interface StorageRequests {
   /** Of the present, or of a revision. */
-  'storage:view': [Scope & { readonly revision?: number | undefined }, readonly StorageChain[]];
+  'storage:view': [
+    Scope & { readonly revision?: number | undefined; readonly isListed?: boolean | undefined },
+    readonly StorageChain[],
+  ];
 }

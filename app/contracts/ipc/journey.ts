@@ -4,7 +4,7 @@ import type { Scope } from '../explain/scope.ts';
 import type { StorageRequests } from '../explain/storage.ts';
 import type { RecordRequests } from '../explain/records.ts';
 import type { ClusterSnapshot, MachineFaults } from './map.ts';
-import type { CommandMoment } from './past.ts';
+import type { CommandMoment, DrawnRevision } from './past.ts';
 import type { CommandMark } from './terminals.ts';
 
 /** The objects of the Architecture view at an earlier revision. */
@@ -20,8 +20,8 @@ export interface PastSwitches {
 export interface JourneyRequests extends StorageRequests, RecordRequests {
   /** Without an id: the last command that tried to change something, else the last command. Undefined while `known` is current. */
   'journey:view': [{ readonly id?: number; readonly known?: string }, JourneyPanelView | undefined];
-  'replay:cluster': [{ readonly revision: number }, PastCluster & PastSwitches];
-  'replay:graph': [Scope & { readonly revision: number }, ObjectGraph];
+  'replay:cluster': [DrawnRevision, PastCluster & PastSwitches];
+  'replay:graph': [Scope & DrawnRevision, ObjectGraph];
   /** Where going back in time can stop, oldest first. */
   'replay:moments': [void, readonly CommandMoment[]];
   /** Moves the paused clock to the journey's next hop. */

@@ -31,8 +31,17 @@ export interface PastView {
   readonly last: MomentView;
   /** What was done at a terminal: `POST deployments web`, or a fault such as `powered off worker-1`. */
   readonly marks: readonly (MomentView & { readonly what: string; readonly isFault?: boolean })[];
-  /** The present that was left last, if any. */
+  /** Where the learner has gone back to, as long as they have changed nothing. `last` is then where they began. */
+  readonly arrival?: MomentView;
+  /** Where undoing the last rewind leads, if there was one. */
   readonly undo?: MomentView & { readonly id: string };
+}
+
+/** A revision to draw. */
+export interface DrawnRevision {
+  readonly revision: number;
+  /** It is from the {@link PastView}, which after a rewind also has moments that do not lead to the present. */
+  readonly isListed?: boolean | undefined;
 }
 
 /** The moment just before a command. */

@@ -1,6 +1,6 @@
 import { Emitter, type Disposable } from '../../base/lifecycle/index.ts';
 import { stderrLog } from '../../base/log/index.ts';
-import type { Cluster, CommandOnNode, TraceCapability } from '../../cluster/cluster.ts';
+import type { Cluster, CommandOnNode, SnapshotsCapability, TraceCapability } from '../../cluster/cluster.ts';
 import type { Frame, StoppedComponent } from '../../contracts/explain/frame.ts';
 import type { CommandEffect, JourneySummary, JourneyView } from '../../contracts/explain/journey.ts';
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
@@ -24,6 +24,26 @@ const LOGS_OUT = /^\s*(?:exit|logout)\s*$/;
 
 const effectOf = ({ effect, isBookkeeping }: Journey): CommandEffect =>
   effect === 'changed' && !isBookkeeping ? 'change' : 'read';
+
+interface Change {
+  readonly command: string;
+  readonly at: number;
+  readonly frames: readonly Frame[];
+}
+
+function changesIn({ journeys }: History): Change[] {
+  return journeys.all
+    .filter(({ effect }) => effect === 'changed')
+    .map(({ command, at, frames }) => ({ command, at, frames: frames.all }))
+    .filter(({ frames }) => frames.length > 0);
+}
+
+/** As {@link JourneyStore.changes}, from the notes of another moment. */
+export function savedChanges(notes: Pick<SnapshotsCapability, 'recall'>): Change[] {
+  const history = new History(() => {}, { stopped: () => [], revision: () => 0 });
+  new Archive({ recall: (name) => notes.recall(name), remember() {} }, history).load();
+  return changesIn(history);
+}
 
 /** The learner's commands on one cluster, and what each of them brought about. */
 export class JourneyStore implements Disposable {
@@ -89,11 +109,8 @@ export class JourneyStore implements Disposable {
   }
 
   /** The commands that changed something and can be replayed, oldest first. */
-  changes(): { command: string; at: number; frames: readonly Frame[] }[] {
-    return this.#history.journeys.all
-      .filter(({ effect }) => effect === 'changed')
-      .map(({ command, at, frames }) => ({ command, at, frames: frames.all }))
-      .filter(({ frames }) => frames.length > 0);
+  changes(): Change[] {
+    return changesIn(this.#history);
   }
 
   /** The journey of the last command that changed something. */

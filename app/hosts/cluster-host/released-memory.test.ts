@@ -127,4 +127,5 @@ test('the progress export imports whole, and Catch up leads to the question', as
 test('the playground export imports whole', async () => {
   const { id } = await host.ask('playground:import', { file: sample('playground.zip') });
   await expectPlayground(id);
+  expect(await host.lab('back', 'undo')).toContain('there is nothing to undo');
 });

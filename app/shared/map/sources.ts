@@ -20,6 +20,8 @@ export interface MapQuery extends Pick<MapState, 'overlays' | 'scope' | 'subject
   readonly isLive: boolean;
   /** Undefined: the present. */
   readonly revision?: number | undefined;
+  /** The revision was chosen in **Go back in time**. */
+  readonly isListed?: boolean | undefined;
   /** Mapped in place of the visitors' target. */
   readonly preview?: TrafficTarget | undefined;
 }
@@ -63,16 +65,16 @@ const SOURCES = {
     isEssential: true,
   },
   storage: {
-    request: ({ isDrawn, overlays, scope, revision }) =>
+    request: ({ isDrawn, overlays, scope, revision, isListed }) =>
       isDrawn && overlays.includes('storage')
-        ? { channel: 'storage:view', payload: { ...scope, revision } }
+        ? { channel: 'storage:view', payload: { ...scope, revision, isListed } }
         : undefined,
     refreshMs: () => 400,
     isEssential: true,
   },
   records: {
-    request({ isDrawn, isRunning, scope, revision, subject, details }) {
-      const payload = { ...scope, revision, named: namedRecords({ subject, details }) };
+    request({ isDrawn, isRunning, scope, revision, isListed, subject, details }) {
+      const payload = { ...scope, revision, isListed, named: namedRecords({ subject, details }) };
       return isDrawn && isRunning ? { channel: 'records:view', payload } : undefined;
     },
     refreshMs: (query) => unlessCalm(query, 3_000),

@@ -596,4 +596,4 @@ const INSTALLED = '/sim/installed';
 interface Wires {
   readonly faults: readonly NetworkFault[];
 }
-const WIRES = '/sim/wires';
+export const WIRES = '/sim/wires';

@@ -44,7 +44,7 @@ export class CloudError extends Error {}
 const ADDRESSES = Array.from({ length: 51 }, (_, index) => `172.18.255.${200 + index}`);
 /** `orrery://docker/orrery/worker-1`: the last part is the instance. */
 const SCHEME = /^orrery:\/\/(?:[^/]+\/)*([^/]+)$/;
-const TERMS = '/sim/cloud/terms';
+export const TERMS = '/sim/cloud/terms';
 const BALANCERS = '/sim/cloud/load-balancers/';
 const ROUTES = '/sim/cloud/routes/';
 

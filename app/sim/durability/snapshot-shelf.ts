@@ -1,10 +1,12 @@
-import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { mkdir, open, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { OrreryError } from '../../base/errors/index.ts';
 import { markEarlierFormat } from './earlier-format.ts';
-import { encodeBegin, encodeItems, isReadable, readFrames, type Begin, type Label } from './frames.ts';
+import { encodeBegin, encodeEntries, encodeItems, isReadable, readFrames, type Begin, type Label } from './frames.ts';
 import type { Image, Item } from './image.ts';
+import { hasWholeBase, readSegment } from './log-segment.ts';
+import type { Past } from './timeline.ts';
 import { replacePath } from '../../base/files/replace.ts';
 import { syncFolder } from '../../base/files/sync-folder.ts';
 import { limit, limitMessage } from '../../base/limits/index.ts';
@@ -18,7 +20,10 @@ export interface Snapshot extends Label {
 
 /** So many presents that were left are kept. */
 const AUTOMATIC = 5;
+/** So many keep their history, which is as large as a log. They do not count among the others once they are older. */
+const HISTORIES = 2;
 const ENDING = '.orrery';
+const HISTORY_ENDING = '.history';
 const GROUP = 256;
 /** The first frame is shorter than this. */
 const HEAD_BYTES = 4_096;
@@ -27,6 +32,8 @@ const HEAD_BYTES = 4_096;
 export class SnapshotShelf {
   readonly #folder: string | undefined;
   readonly #known = new Map<string, { readonly snapshot: Snapshot; readonly image?: Image }>();
+  /** By their snapshots' ids. Undefined: it is in a file. */
+  readonly #histories = new Map<string, Past | undefined>();
   #next = 1;
   /** Files that are damaged or from a newer version. They are not listed, and never changed. */
   readonly unreadable: string[] = [];
@@ -43,6 +50,7 @@ export class SnapshotShelf {
       const begin = readHead(file);
       if (!begin?.label || !isReadable(begin)) this.unreadable.push(file);
       else this.#known.set(id, { snapshot: { id, ...begin.label, at: begin.at, revision: begin.revision } });
+      if (this.#known.has(id) && existsSync(this.#fileOf(id, HISTORY_ENDING)!)) this.#histories.set(id, undefined);
     }
   }
 
@@ -61,17 +69,19 @@ export class SnapshotShelf {
     });
   }
 
-  async save(image: Image, label: Label): Promise<Snapshot> {
+  /** @param history what leads to the image */
+  async save(image: Image, label: Label, history?: Past): Promise<Snapshot> {
     // Automatic ones are few, and going back must work at the limit too.
     if (!label.automatic) this.#checkRoom(image);
     const id = String(this.#next++);
     const snapshot: Snapshot = { id, ...label, at: image.at, revision: image.revision };
-    if (this.#folder !== undefined) await writeImage(this.#fileOf(id)!, image, label);
+    if (this.#folder !== undefined) await this.#write(id, image, label, history);
     this.#known.set(id, { snapshot, ...(this.#folder === undefined ? { image } : {}) });
-    const old = this.list()
-      .filter(({ automatic }) => automatic)
-      .slice(0, -AUTOMATIC);
-    for (const one of old) await this.remove(one.id);
+    if (history) this.#histories.set(id, this.#folder === undefined ? history : undefined);
+    const automatic = this.list().filter((one) => one.automatic);
+    for (const one of automatic.filter((one) => this.hasHistory(one.id)).slice(0, -HISTORIES))
+      await this.#removeHistory(one.id);
+    for (const one of automatic.slice(0, -AUTOMATIC)) if (!this.hasHistory(one.id)) await this.remove(one.id);
     return snapshot;
   }
 
@@ -79,10 +89,41 @@ export class SnapshotShelf {
     return this.#known.get(id)?.image ?? readImage(this.#fileOf(id)!).image;
   }
 
+  hasHistory(id: string): boolean {
+    return this.#histories.has(id);
+  }
+
+  /** What leads to a snapshot. Undefined if that was not kept, or its file is damaged. */
+  history(id: string): Past | undefined {
+    const file = this.#fileOf(id, HISTORY_ENDING);
+    if (file === undefined || !this.hasHistory(id)) return this.#histories.get(id);
+    const history = readHistory(file, this.#known.get(id)!.snapshot);
+    if (!history) this.#histories.delete(id);
+    return history;
+  }
+
   async remove(id: string): Promise<void> {
     this.#known.delete(id);
+    await this.#removeHistory(id);
     const file = this.#fileOf(id);
     if (file !== undefined) await rm(file, { force: true });
+  }
+
+  async #removeHistory(id: string): Promise<void> {
+    this.#histories.delete(id);
+    const file = this.#fileOf(id, HISTORY_ENDING);
+    if (file !== undefined) await rm(file, { force: true });
+  }
+
+  async #write(id: string, image: Image, label: Label, history: Past | undefined): Promise<void> {
+    await writeImage(this.#fileOf(id)!, image, label);
+    if (!history) return;
+    try {
+      await writeFrames(this.#fileOf(id, HISTORY_ENDING)!, framesOf(history));
+    } catch (error) {
+      await rm(this.#fileOf(id)!, { force: true });
+      throw error;
+    }
   }
 
   #checkRoom(added: Image): void {
@@ -95,8 +136,8 @@ export class SnapshotShelf {
     });
   }
 
-  #fileOf(id: string): string | undefined {
-    return this.#folder === undefined ? undefined : path.join(this.#folder, `${id}${ENDING}`);
+  #fileOf(id: string, ending = ENDING): string | undefined {
+    return this.#folder === undefined ? undefined : path.join(this.#folder, `${id}${ending}`);
   }
 }
 
@@ -105,14 +146,23 @@ function imageSize({ items }: Image): number {
 }
 
 /** One state as a file: complete under its name, or not there. */
-export async function writeImage(file: string, image: Image, label: Label): Promise<void> {
+export function writeImage(file: string, image: Image, label: Label): Promise<void> {
+  return writeFrames(file, framesOf({ base: image, entries: [] }, label));
+}
+
+function* framesOf({ base, entries }: Past, label?: Label): Generator<Buffer> {
+  yield encodeBegin(base, false, label);
+  const items = [...base.items];
+  for (let at = 0; at < items.length; at += GROUP) yield encodeItems(items.slice(at, at + GROUP));
+  for (let at = 0; at < entries.length; at += GROUP) yield encodeEntries(entries.slice(at, at + GROUP));
+}
+
+async function writeFrames(file: string, frames: Iterable<Buffer>): Promise<void> {
   await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
   const part = `${file}.part`;
   const handle = await open(part, 'w', 0o600);
   try {
-    await handle.writeFile(encodeBegin(image, false, label));
-    const items = [...image.items];
-    for (let at = 0; at < items.length; at += GROUP) await handle.writeFile(encodeItems(items.slice(at, at + GROUP)));
+    for (const frame of frames) await handle.writeFile(frame);
     await handle.datasync();
   } catch (error) {
     await handle.close();
@@ -144,6 +194,18 @@ export function readImage(file: string): { readonly image: Image; readonly label
   if (items.size !== begin.items) throw refuse('is incomplete');
   const { seq, at, revision, label, format } = begin;
   return { image: markEarlierFormat({ seq, at, revision, items }, format), label };
+}
+
+/** Undefined unless the file is whole and ends at the snapshot. */
+function readHistory(file: string, end: Snapshot): Past | undefined {
+  if (!existsSync(file)) return undefined;
+  const content = readSegment(file);
+  const { begin, items, entries, damagedAt, tornBytes } = content;
+  if (!begin || !hasWholeBase(content) || damagedAt.length > 0 || tornBytes > 0) return undefined;
+  const last = entries.at(-1) ?? begin;
+  if (last.at !== end.at || last.revision !== end.revision) return undefined;
+  const { seq, at, revision, format } = begin;
+  return { base: markEarlierFormat({ seq, at, revision, items }, format), entries };
 }
 
 function readHead(file: string): Begin | undefined {

@@ -3,6 +3,7 @@ import { Turns } from '../../base/lifecycle/index.ts';
 import type { ComponentsCapability } from '../../cluster/cluster.ts';
 import type { PartView } from '../../contracts/ipc/map.ts';
 import { HEALTH_PHRASES } from '../../shared/component-health.ts';
+import { endSearch } from '../durability/rewind.ts';
 import { absenceOf } from '../node/absence.ts';
 import type { Component, Inspection } from '../machinery/component.ts';
 import type { SimCluster } from '../assembly/sim-cluster.ts';
@@ -108,6 +109,7 @@ export function simComponents(
     start: (id) => {
       const part = component(id);
       machineOf(part)?.expectPower();
+      if (!part.running) endSearch(current().timeline);
       const switches = current().staticPodSwitches;
       if (switches.controls(part)) {
         if (switches.canStart(part)) return switches.start(part);
@@ -122,6 +124,7 @@ export function simComponents(
     },
     stop: (id, isSecret) => {
       const part = component(id);
+      if (part.running) endSearch(current().timeline);
       const node = machineOf(part);
       const unit = node?.unitOf(part);
       // Through systemd, which would otherwise go on restarting a unit that fails.

@@ -1,6 +1,7 @@
 import { Emitter } from '../../base/lifecycle/index.ts';
 import type { CommandOnNode, NodeShellCapability } from '../../cluster/cluster.ts';
 import { BASE_HOST } from '../../contracts/practice/exam-conditions.ts';
+import { watchSwitches } from '../durability/rewind.ts';
 import { parentOf } from '../linux/filesystem/filesystem.ts';
 import { endingWhenSaved, endsLine, type SavedCommand } from '../machinery/saved-session.ts';
 import type { SimNode } from '../node/sim-node.ts';
@@ -23,7 +24,9 @@ export function simNodeShells(
   function reportCommand(node: string, commandLine: string): () => void {
     let reportEnd = (): void => {};
     onWillRun.fire({ node, commandLine, ended: new Promise((resolve) => (reportEnd = resolve)) });
+    const checkSwitches = watchSwitches(sim().timeline);
     return () => {
+      checkSwitches();
       otherActivity++;
       reportEnd();
     };

@@ -1,7 +1,14 @@
 import { rfc3339 } from '../../base/clock/index.ts';
 import { OrreryError } from '../../base/errors/index.ts';
 import { Emitter, type Disposable } from '../../base/lifecycle/index.ts';
-import type { Destination, Moment, NamedMoment, SnapshotsCapability, SnapshotView } from '../../cluster/cluster.ts';
+import type {
+  Destination,
+  Moment,
+  NamedMoment,
+  SearchView,
+  SnapshotsCapability,
+  SnapshotView,
+} from '../../cluster/cluster.ts';
 import type { Write } from '../../cluster/past/write.ts';
 import type { MachineFaults } from '../../contracts/ipc/map.ts';
 import type { KubeObject } from '../../contracts/k8s/index.ts';
@@ -11,13 +18,15 @@ import { withoutKeys } from '../durability/exported-image.ts';
 import { etcdContent, HardwareRecord, type Entry, type Image, type Item } from '../durability/image.ts';
 import { marksIn, momentsOfRevision, restoreTest } from '../durability/history.ts';
 import { faultsIn } from '../durability/machine-faults.ts';
+import { reachedApart } from '../durability/rewind.ts';
 import { readImage, writeImage, type SnapshotShelf } from '../durability/snapshot-shelf.ts';
 import { STOPPED, type Stopped } from '../durability/stopped-parts.ts';
-import type { Past, Timeline } from '../durability/timeline.ts';
+import type { Timeline } from '../durability/timeline.ts';
 import { loggedWrites, startWriteLog } from '../durability/write-log.ts';
 import { openBytes } from '../machinery/credentials/sealed-bytes.ts';
 import { StoredObject } from '../apiserver/registry/stored-object.ts';
 import { markImported } from '../durability/imported-image.ts';
+import { SimRewinds, type Target } from './sim-rewinds.ts';
 
 export interface SimSnapshotsOptions {
   readonly timeline: () => Timeline;
@@ -39,13 +48,13 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
   readonly onDidChange = this.#onDidChange.event;
   readonly #onDidGo = new Emitter<Moment>();
   readonly onDidGo = this.#onDidGo.event;
-  /** How presents that were left came to be, so that whoever comes back can go further back; as long as this process lives. */
-  readonly #pasts = new Map<string, Past>();
+  readonly #rewinds: SimRewinds;
   /** One picture of the past asks about its moment several times. */
   #lastSeen: { readonly entry: Entry; readonly image: Image } | undefined;
 
   constructor(options: SimSnapshotsOptions) {
     this.#options = options;
+    this.#rewinds = new SimRewinds(options.timeline, options.shelf);
   }
 
   get span(): SnapshotsCapability['span'] {
@@ -56,19 +65,39 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
     };
   }
 
-  marks(): ReturnType<SnapshotsCapability['marks']> {
+  get search(): SearchView | undefined {
+    const { search } = this.#rewinds;
+    if (!search) return undefined;
+    const { line, arrivalSeq } = search;
     const timeline = this.#options.timeline();
+    return {
+      span: { first: momentOf(line.first), last: momentOf(line.last) },
+      arrival: momentOf(timeline.imageAt(arrivalSeq)),
+      hasPassed: (revision) => reachedApart(timeline, line, revision),
+      recall: (name) => line.get(NOTES + name),
+    };
+  }
+
+  get undo(): SnapshotView | undefined {
+    return this.#rewinds.undo;
+  }
+
+  leftWith(revision: number): ReturnType<SnapshotsCapability['leftWith']> {
+    return this.#rewinds.leftWith(revision);
+  }
+
+  marks(): ReturnType<SnapshotsCapability['marks']> {
     // A command that still runs may have changed files since the last entry.
-    timeline.saveFiles();
-    return marksIn(timeline.past);
+    this.#options.timeline().saveFiles();
+    return marksIn(this.#rewinds.listed.past);
   }
 
   momentsOfRevision(revision: number): readonly NamedMoment[] {
-    return momentsOfRevision(this.#options.timeline().past, revision);
+    return momentsOfRevision(this.#rewinds.listed.past, revision);
   }
 
   withOwnRevision<T extends Moment>(moments: readonly T[]): T[] {
-    const isUndoneByRestore = restoreTest(this.#options.timeline().past);
+    const isUndoneByRestore = restoreTest(this.#rewinds.listed.past);
     return moments.filter((moment) => !isUndoneByRestore(moment));
   }
 
@@ -94,27 +123,13 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
   }
 
   async goTo(destination: Destination, signal: AbortSignal): Promise<Moment> {
-    const { timeline, shelf, now, replace } = this.#options;
+    const { timeline, now, replace } = this.#options;
     // Before anything is switched off: it may not be there.
     const target = this.#find(destination);
     const moment = this.momentOf(destination);
-    await replace(
-      `Going to revision ${moment.revision}`,
-      async () => {
-        const line = timeline();
-        const past = 'id' in target ? this.#pasts.get(target.id) : undefined;
-        const left = await shelf.save(line.imageAt(), {
-          name: `before going to revision ${moment.revision}`,
-          savedAt: now(),
-          automatic: true,
-        });
-        this.#pasts.set(left.id, line.past);
-        for (const id of this.#pasts.keys()) if (!shelf.list().some((one) => one.id === id)) this.#pasts.delete(id);
-        if ('seq' in target) line.goBackTo(target.seq);
-        else line.startFrom(target.image, past);
-      },
-      signal,
-    );
+    const name = `before going to revision ${moment.revision}`;
+    const bend = () => this.#rewinds.goTo(target, { name, savedAt: now() });
+    await replace(`Going to revision ${moment.revision}`, bend, signal);
     this.#onDidGo.fire(moment);
     this.#onDidChange.fire();
     // A disk that refuses has a notice of its own, and is tried again.
@@ -197,27 +212,28 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
   #image(destination: Destination): Image {
     const target = this.#find(destination);
     if (!('seq' in target)) return target.image;
-    const line = this.#options.timeline();
+    const { line } = target;
     const entry = line.entries.findLast(({ seq }) => seq === target.seq);
     if (!entry) return line.imageAt(target.seq);
     if (this.#lastSeen?.entry !== entry) this.#lastSeen = { entry, image: line.imageAt(target.seq) };
     return this.#lastSeen.image;
   }
 
-  /** A moment of this line, or a state that was kept. */
-  #find(destination: Destination): { readonly seq: number } | { readonly id: string; readonly image: Image } {
-    const { timeline, shelf } = this.#options;
+  #find(destination: Destination): Target {
+    const { shelf } = this.#options;
     if ('snapshot' in destination) {
       const { id } = shelf.find(destination.snapshot);
       const image = shelf.image(id);
       // Version 0.1.0 did not mark what it imported, but only an exported file lacks the keys.
-      return { id, image: image.items.has(KEYS) ? image : markImported(image) };
+      return { snapshot: id, image: image.items.has(KEYS) ? image : markImported(image) };
     }
-    if ('entry' in destination) return { seq: destination.entry };
-    const line = timeline();
-    const seq = 'revision' in destination ? line.atRevision(destination.revision) : line.atTime(destination.at);
-    if (seq !== undefined) return { seq };
-    const { first, last } = line;
+    if ('entry' in destination) return { line: this.#rewinds.listed, seq: destination.entry };
+    const lines = this.#linesFor(destination);
+    for (const line of lines) {
+      const seq = 'revision' in destination ? line.atRevision(destination.revision) : line.atTime(destination.at);
+      if (seq !== undefined) return { line, seq };
+    }
+    const { first, last } = lines[0]!;
     throw new OrreryError(
       'unknown-moment',
       'revision' in destination
@@ -225,6 +241,14 @@ export class SimSnapshots implements SnapshotsCapability, Disposable {
         : `${rfc3339(destination.at)} is not in the history.`,
       { remedy: `The history covers revision ${first.revision} (${rfc3339(first.at)}) to ${last.revision}.` },
     );
+  }
+
+  /** The histories in which to look for a moment, in order. */
+  #linesFor(destination: Extract<Destination, { revision: number } | { at: number }>): Timeline[] {
+    const present = this.#options.timeline();
+    // A time counts from the present, whose history is empty after going to a snapshot.
+    if ('at' in destination) return [present, this.#rewinds.listed];
+    return destination.isListed ? [this.#rewinds.listed, present] : [present];
   }
 }
 

@@ -1,4 +1,4 @@
-import type { SnapshotsCapability } from '../../cluster/cluster.ts';
+import type { Destination, SnapshotsCapability } from '../../cluster/cluster.ts';
 import { differences } from '../../cluster/past/differences.ts';
 import { faultDifferences } from '../../cluster/past/fault-changes.ts';
 import type { Handlers } from '../../contracts/ipc/host.ts';
@@ -11,28 +11,27 @@ const MARKS = 500;
 export function pastHandlers(past: SnapshotsCapability, onRewound: () => void): Handlers {
   return {
     'past:view': (): PastView => {
-      const undo = past.list().findLast(({ automatic }) => automatic);
+      const { undo, search } = past;
       return {
-        ...past.span,
+        ...(search ?? past).span,
+        ...(search ? { arrival: search.arrival } : {}),
         marks: past.withOwnRevision(past.marks().filter(({ isCommand }) => !isCommand)).slice(-MARKS),
         ...(undo ? { undo: { id: undo.id, at: undo.at, revision: undo.revision } } : {}),
       };
     },
     'past:look': ({ revision }): LookView => {
-      const stateAt = (at: number) => ({
-        objects: past.look({ revision: at }),
-        faults: past.faultsAt({ revision: at }),
-      });
-      const [now, then] = [stateAt(past.span.last.revision), stateAt(revision)];
+      const stateAt = (moment: Destination) => ({ objects: past.look(moment), faults: past.faultsAt(moment) });
+      const chosen = { revision, isListed: true };
+      const [now, then] = [stateAt({ revision: past.span.last.revision }), stateAt(chosen)];
       return {
-        ...past.momentOf({ revision }),
+        ...past.momentOf(chosen),
         differences: differences(then.objects, now.objects),
         faults: faultDifferences(then.faults, now.faults),
       };
     },
     async 'past:go'(destination) {
       const before = past.span.last.at;
-      const moment = await past.goTo(destination, new AbortController().signal);
+      const moment = await past.goTo({ ...destination, isListed: true }, new AbortController().signal);
       if (moment.at < before) onRewound();
       return moment;
     },

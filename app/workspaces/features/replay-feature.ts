@@ -1,5 +1,6 @@
 import { OrreryError } from '../../base/errors/index.ts';
 import { heartbeatsOf } from '../../cluster/map/heartbeats.ts';
+import type { DrawnRevision } from '../../contracts/ipc/past.ts';
 import type { Lease } from '../../contracts/k8s/index.ts';
 import { buildGraph } from '../../explain/graph/graph.ts';
 import { FaultHistory } from '../../explain/replay/fault-history.ts';
@@ -9,6 +10,7 @@ import { diagnosePast } from '../../explain/replay/past-diagnosis.ts';
 import { PastObjects } from '../../explain/replay/past-objects.ts';
 import { presentRecords, storedRecords } from '../../explain/objects/records.ts';
 import { storageChains } from '../../explain/storage/chains.ts';
+import { savedChanges } from '../../explain/store/journey-store.ts';
 import type { MapFeatureFactory } from './feature.ts';
 
 const forgotten = (): OrreryError =>
@@ -23,47 +25,48 @@ export const replayFeature: MapFeatureFactory = ({ cluster, explanations, gate }
   const faults = machines && new FaultHistory(machines);
   const recordingFaults = machines?.onDidChange(() => faults?.record(history.newest));
 
-  function objectsAt(revision: number): PastObjects {
-    if (snapshots && revision < snapshots.span.first.revision) throw forgotten();
-    const objects = snapshots ? snapshots.look({ revision }) : history.at(revision, explanations.objects.all());
+  function objectsAt(moment: DrawnRevision): PastObjects {
+    const { revision, isListed } = moment;
+    if (snapshots && !isListed && revision < snapshots.span.first.revision) throw forgotten();
+    const objects = snapshots ? snapshots.look(moment) : history.at(revision, explanations.objects.all());
     if (!objects) throw forgotten();
     return new PastObjects(objects);
   }
 
   return {
     handlers: {
-      'replay:cluster'({ revision }) {
-        const objects = objectsAt(revision);
+      'replay:cluster'(moment) {
+        const objects = objectsAt(moment);
         const heartbeats = heartbeatsOf(objects.list<Lease>('Lease'));
-        const now = snapshots?.momentOf({ revision }).at;
+        const now = snapshots?.momentOf(moment).at;
         return {
           ...objects.cluster(),
           timers: now === undefined ? undefined : { now, heartbeats, countdowns: [], probes: [], isInferred: false },
-          stoppedIds: snapshots?.stoppedAt({ revision }),
-          faults: snapshots?.faultsAt({ revision }) ?? faults?.at(revision),
+          stoppedIds: snapshots?.stoppedAt(moment),
+          faults: snapshots?.faultsAt(moment) ?? faults?.at(moment.revision),
         };
       },
-      'replay:graph'({ revision, ...scope }) {
-        const objects = objectsAt(revision);
+      'replay:graph'({ revision, isListed, ...scope }) {
+        const objects = objectsAt({ revision, isListed });
         const { flags, blocked } = diagnosePast(objects, cluster.provider);
         const diagnosed = { flags: gate.verdict('diagnosis') === 'allow' ? flags : [], blocked };
         return buildGraph(objects, scope, diagnosed);
       },
-      async 'records:view'({ revision, named, ...scope }) {
+      async 'records:view'({ revision, isListed, named, ...scope }) {
         if (revision === undefined) return presentRecords(explanations.objects, scope, named);
-        return storedRecords(objectsAt(revision), scope, named);
+        return storedRecords(objectsAt({ revision, isListed }), scope, named);
       },
-      async 'storage:view'({ revision, ...scope }) {
-        if (revision !== undefined) return storageChains(objectsAt(revision), scope);
+      async 'storage:view'({ revision, isListed, ...scope }) {
+        if (revision !== undefined) return storageChains(objectsAt({ revision, isListed }), scope);
         await explanations.objects.sync();
         return storageChains(explanations.objects, scope);
       },
       'replay:moments'() {
         if (!snapshots) return [];
-        const changes = explanations.journeys
-          .changes()
-          .map((change) => ({ ...change, revision: change.frames[0]!.revision }));
-        return momentsBeforeCommands(snapshots.withOwnRevision(changes), snapshots.span.first.revision);
+        const { search } = snapshots;
+        const listed = search ? savedChanges(search) : explanations.journeys.changes();
+        const changes = listed.map((change) => ({ ...change, revision: change.frames[0]!.revision }));
+        return momentsBeforeCommands(snapshots.withOwnRevision(changes), (search ?? snapshots).span.first.revision);
       },
     },
     dispose() {

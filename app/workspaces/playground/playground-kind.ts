@@ -101,6 +101,8 @@ export class PlaygroundKind implements WorkspaceKind {
     if (snapshots && existsSync(imported)) {
       const snapshot = await snapshots.importFrom(imported);
       await snapshots.goTo({ snapshot: snapshot.id }, signal);
+      // The empty cluster that the import replaced is nothing to return to.
+      if (snapshots.undo) await snapshots.remove(snapshots.undo.id);
       return snapshots.remove(snapshot.id);
     }
     const { files } = this.#store.folders(id);

@@ -26,11 +26,12 @@
     explainStale: boolean;
     /** Set to show the objects as they were. */
     revision?: number | undefined;
+    isListed?: boolean | undefined;
     /** The objects of a replay's beat or hop. They are lit. */
     concerned?: readonly ObjectRef[] | undefined;
     zoom: ZoomControl | undefined;
   }
-  let { bridge, colors, size, explainStale, revision, concerned, zoom = $bindable() }: Props = $props();
+  let { bridge, colors, size, explainStale, revision, isListed, concerned, zoom = $bindable() }: Props = $props();
   const { stage } = $derived.by(useSession());
 
   /** With more objects than this, changes are not animated. */
@@ -123,7 +124,7 @@
 
   $effect(() => {
     const scope = { namespace: stage.namespace, showSystem: stage.showSystem };
-    if (revision !== undefined) return live.showAt(bridge, scope, revision);
+    if (revision !== undefined) return live.showAt(bridge, scope, { revision, isListed });
     return live.follow(bridge, { ...scope, selected: stage.inspector.selectedObject });
   });
 </script>

@@ -1,6 +1,7 @@
 import type { GraphView } from '../../../app/contracts/explain/graph.ts';
 import type { ObjectRef } from '../../../app/contracts/explain/object-ref.ts';
 import type { Scope } from '../../../app/contracts/explain/scope.ts';
+import type { DrawnRevision } from '../../../app/contracts/ipc/past.ts';
 import { reasonOf } from '../../../app/shared/defect.ts';
 import { addedIds } from './added.ts';
 import type { Bridge } from '../../bridge/bridge.ts';
@@ -21,11 +22,11 @@ export class GraphState {
   isLoading = $state(true);
 
   /** Shows the graph of an earlier revision until the returned function is called. */
-  showAt(bridge: Bridge, scope: Scope, revision: number): () => void {
+  showAt(bridge: Bridge, scope: Scope, { revision, isListed }: DrawnRevision): () => void {
     let isStopped = false;
     this.isLoading = true;
     bridge
-      .request('replay:graph', { ...scope, revision })
+      .request('replay:graph', { ...scope, revision, isListed })
       .then(
         (graph) => {
           if (isStopped) return;

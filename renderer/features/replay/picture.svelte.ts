@@ -23,6 +23,8 @@ export interface Picture {
   readonly beat?: Beat;
   /** Set unless the picture is of the present. */
   readonly revision?: number;
+  /** The revision is one of the listed history, which after a rewind may not lead to the present. */
+  readonly isListed?: boolean | undefined;
   /** Why the cluster could not be drawn as it was. */
   readonly problem?: string;
 }
@@ -206,8 +208,9 @@ export class PictureState {
   async #load(mode: Picture['mode'], moment: EarlierMoment): Promise<Picture> {
     try {
       const { revision } = moment;
-      const past = await this.#bridge.request('replay:cluster', { revision });
-      return { mode, cluster: earlierCluster(this.#present, past, moment), revision };
+      const isListed = mode === 'past' || undefined;
+      const past = await this.#bridge.request('replay:cluster', { revision, isListed });
+      return { mode, cluster: earlierCluster(this.#present, past, moment), revision, isListed };
     } catch (error) {
       return { mode, cluster: this.#present, problem: `${reasonOf(error)} The map shows the present.` };
     }

@@ -7,7 +7,7 @@
   import { unlessCancelled } from '../../state/cancellation.ts';
   import Button from '../../ui/Button.svelte';
   import type { PictureState } from '../replay/picture.svelte.ts';
-  import { stopsIn, type Stop } from './moments.ts';
+  import { firstChoice, stopsIn, type Stop } from './moments.ts';
   import { clockOf, wordsOf } from './words.ts';
 
   let { app, pictures, onclose }: { app: AppState; pictures: PictureState; onclose: () => void } = $props();
@@ -35,8 +35,7 @@
     const [view, commands] = await unlessCancelled(getAbortSignal(), answers);
     past = view;
     stops = stopsIn(view, commands);
-    // Most come to undo what they did last.
-    chosen = (stops.findLast((one) => one.isBeforeCommand) ?? stops.at(-1)!).revision;
+    chosen = firstChoice(view, stops).revision;
     slider?.focus();
   }
   $effect(() => () => (pictures.moment = undefined));

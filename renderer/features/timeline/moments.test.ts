@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { stopsIn } from './moments.ts';
+import { firstChoice, stopsIn } from './moments.ts';
 
 const mark = (revision: number, what: string) => ({ at: 0, revision, what });
 const past = {
@@ -27,4 +27,11 @@ test('it also stops before the first fault of a revision, which has no journey',
   const marks = ['powered off worker-1', 'powered off worker-2'].map((what) => ({ ...mark(60, what), isFault: true }));
   const stops = stopsIn({ ...past, marks }, [{ command: 'kubectl run web', revision: 40, stopped: [] }]);
   expect(stops[2]).toMatchObject({ revision: 59, label: 'before you powered off worker-1' });
+});
+
+test('after a rewind, the choice begins where the learner is, and the end is where they began', () => {
+  expect(firstChoice(past, stopsIn(past, [])).revision).toBe(54);
+  const searching = { ...past, arrival: { at: 0, revision: 42 } };
+  const stops = stopsIn(searching, []);
+  expect([firstChoice(searching, stops).revision, stops.at(-1)!.label]).toEqual([40, 'where you began going back']);
 });

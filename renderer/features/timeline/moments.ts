@@ -11,8 +11,8 @@ export interface Stop {
   readonly stopped?: readonly StoppedComponent[];
 }
 
-/** Oldest first: the start of the history, the moment before each command, and the present. */
-export function stopsIn({ first, last, marks }: PastView, commands: readonly CommandMoment[]): Stop[] {
+/** Oldest first: the start of the history, the moment before each command, and its end. */
+export function stopsIn({ first, last, marks, arrival }: PastView, commands: readonly CommandMoment[]): Stop[] {
   // Older writes have no journey to say which command they belong to.
   const singleWrites = marks
     .filter(({ revision, isFault }) => !isFault && revision <= (commands[0]?.revision ?? Infinity))
@@ -28,7 +28,7 @@ export function stopsIn({ first, last, marks }: PastView, commands: readonly Com
     .reverse();
   const stops = [
     { revision: first.revision, label: 'the start of the history' },
-    { revision: last.revision, label: 'now' },
+    { revision: last.revision, label: arrival ? 'where you began going back' : 'now' },
     ...faults,
     ...singleWrites,
     ...commands.map(({ command, ...moment }) => ({
@@ -38,4 +38,10 @@ export function stopsIn({ first, last, marks }: PastView, commands: readonly Com
     })),
   ].filter(({ revision }) => revision >= first.revision && revision <= last.revision);
   return [...new Map(stops.map((stop) => [stop.revision, stop])).values()].sort((a, b) => a.revision - b.revision);
+}
+
+/** Most come to undo what they did last. Whoever has already gone back goes on from there. */
+export function firstChoice({ arrival }: PastView, stops: readonly Stop[]): Stop {
+  if (arrival) return stops.findLast(({ revision }) => revision <= arrival.revision) ?? stops[0]!;
+  return stops.findLast((one) => one.isBeforeCommand) ?? stops.at(-1)!;
 }

@@ -61,7 +61,7 @@
   const picture: Picture = $derived(
     actsOut || (pictures.shown.mode !== 'live' && !isBand) ? pictures.shown : { mode: 'live', cluster: app.cluster },
   );
-  const { cluster, story, beat, revision } = $derived(picture);
+  const { cluster, story, beat, revision, isListed } = $derived(picture);
   const concerned = $derived(
     beat ? [beat.cause, ...beat.effects].filter((one) => typeof one !== 'string') : story?.frames[story.index]?.objects,
   );
@@ -185,7 +185,16 @@
             {#if view.page}<view.page.component {...view.page.props(context)} />
             {:else if size.width > 0 && size.height > 0}
               {#if isObjects}
-                <ObjectsView {bridge} {colors} {size} {revision} {concerned} explainStale={!unavailable} bind:zoom />
+                <ObjectsView
+                  {bridge}
+                  {colors}
+                  {size}
+                  {revision}
+                  {isListed}
+                  {concerned}
+                  explainStale={!unavailable}
+                  bind:zoom
+                />
               {:else}
                 <MapView
                   map={map.state}

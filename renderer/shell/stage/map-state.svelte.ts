@@ -17,7 +17,7 @@ interface FollowedMap {
 export function followMap(context: () => DiagramContext, shown: () => Picture, isDrawn: () => boolean): FollowedMap {
   const { stage, standIns, chapter, toneChanges } = $derived.by(useSession());
   const { app, journeys, overlays, taught } = $derived.by(context);
-  const { cluster, story, beat, revision, mode, isSlowed } = $derived.by(shown);
+  const { cluster, story, beat, revision, isListed, mode, isSlowed } = $derived.by(shown);
   const { bridge } = $derived(app);
   const enlarges = $derived(chapter?.enlarges);
   const switches = $derived(app.hasSwitches);
@@ -36,6 +36,7 @@ export function followMap(context: () => DiagramContext, shown: () => Picture, i
     isCalm,
     isLive,
     revision,
+    isListed,
     preview: stage.request && { to: stage.request.url, from: stage.request.from },
   });
   const command = $derived(`${journeys.journey?.id} ${journeys.journey?.effect}`);

@@ -8,7 +8,7 @@ import { StandInSettings } from '../stand-in/settings.ts';
 import { assemble, type OwnImage } from './own-image.ts';
 import { Registry } from './registry.ts';
 
-const INDEX = '/sim/own-images';
+export const INDEX = '/sim/own-images';
 const keyOf = (id: string): string => `${INDEX}/${id}`;
 
 interface Index {

@@ -4,7 +4,7 @@ import type { RegistryAuth } from '../../container-runtime/cri.ts';
 import type { HardwareRecords } from '../../machinery/nodes/hardware-records.ts';
 import { normalizeReference, splitReference } from '../catalogue.ts';
 
-const KEY = '/sim/registry';
+export const KEY = '/sim/registry';
 const PUBLIC_PREFIX = `${REGISTRY_HOST}/public/`;
 const ACCOUNTS = [
   { username: 'learner', password: 'open-sesame', mayPush: true },

@@ -2,7 +2,7 @@ import type { StandInBehavior } from '../../../contracts/explain/stand-in.ts';
 import type { HardwareRecords } from '../../machinery/nodes/hardware-records.ts';
 import { normalizeReference, splitReference } from '../catalogue.ts';
 
-const KEY = '/sim/stand-in-settings';
+export const KEY = '/sim/stand-in-settings';
 
 type Settings = Partial<StandInBehavior>;
 
