@@ -39,13 +39,17 @@ async function sendRequest(args: readonly string[], context: LabContext): Promis
   explanations.journeys.noteRequest();
   const typed = /^https?:/.test(url) ? url : `http://${url}`;
   // A real cluster observes no request by itself.
-  const noteSent = (): void => {
-    if (URL.canParse(typed)) explanations.sentRequests.add({ host: new URL(typed).hostname, node: from });
+  const noteSent = (code: number | undefined, isUnresolved = false): void => {
+    if (cluster.capability('visitors') || !URL.canParse(typed)) return;
+    explanations.sentRequests.add({ host: new URL(typed).hostname, node: from, code, isUnresolved });
   };
   if (values.trace) {
     const withCauses = gate.verdict('diagnosis') === 'allow';
     const path = await followRequest(explanations, url, { from, withCauses, isLabHttp: true });
-    noteSent();
+    noteSent(
+      path.response?.code,
+      path.hops.some(({ stage, isDropped }) => stage === 'DNS' && isDropped),
+    );
     return values.json ? JSON.stringify(path) : formatPath(path, cluster.capability('architecture')?.current);
   }
   const inside = cluster.capability('inside');
@@ -60,9 +64,10 @@ async function sendRequest(args: readonly string[], context: LabContext): Promis
     })
     .catch((error: unknown) => {
       note();
+      noteSent(undefined, error instanceof OrreryError && error.code === 'unknown-host');
       throw error;
-    })
-    .finally(noteSent);
+    });
+  noteSent(answer.code);
   note(answer.code);
   explanations.seenFailures.noteBody(answer.code, answer.body);
   return `HTTP ${answer.code}\n${answer.body.trimEnd()}`;

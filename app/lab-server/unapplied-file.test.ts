@@ -44,7 +44,8 @@ async function advice(): Promise<string | undefined> {
     hidesDetails: false,
   };
   const failed = [request, { passed: false, expected: '', observed: '', seen }] as const;
-  return (await adviseOnFiles(step, files, [failed], { ...context, traceFrom: 0, given: undefined }))?.unapplied;
+  const told = await adviseOnFiles(step, files, [failed], { ...context, traceFrom: 0, given: undefined });
+  return told && [told.unapplied, told.unappliedDetails].filter(Boolean).join(' ');
 }
 
 beforeAll(async () => {
@@ -76,8 +77,8 @@ describe.each(['apply', 'create', 'apply --server-side'])('after kubectl %s', (v
 
     save('shop.yaml', SHOP.replace('shop:v1', 'shop:v2'));
     expect(await advice()).toBe(
-      '**`deploy/shop.yaml` differs from the cluster, and saving a file does not apply it.** In `deploy/shop.yaml`, Deployment `shop` has `spec.template.spec.containers[shop].image: shop:v2`. In the cluster it is `shop:v1`.' +
-        ` Run \`kubectl apply -f deploy/shop.yaml -n ${namespace}\`.`,
+      `**\`deploy/shop.yaml\` differs from the cluster.** Run \`kubectl apply -f deploy/shop.yaml -n ${namespace}\`.` +
+        ' In `deploy/shop.yaml`, Deployment `shop` has `spec.template.spec.containers[shop].image: shop:v2`. In the cluster it is `shop:v1`.',
     );
   });
 
@@ -103,13 +104,13 @@ test('a field that an apply would keep is removed with an editor, which leaves a
   rmSync(path.join(lab.folder, 'deploy/db-service.yaml'));
   expect(await advice()).toBeUndefined();
   save('shop.yaml', `${SERVICE}---\n${SHOP.replace(/ +lifecycle:[^]*seconds: 5\n/, '')}`);
-  expect(await advice()).toMatch(/lifecycle.*remove it with `kubectl edit deployment shop/);
+  expect(await advice()).toMatch(/remove it with `kubectl edit deployment shop.*lifecycle/);
 });
 
 test('a new object is named, and so is the line that kubectl would refuse', async () => {
   await kubectl('apply -f deploy/shop.yaml');
   save('db-service.yaml', `${SERVICE}  sessionAffinity: ClientIP\n`);
-  expect(await advice()).toMatch(/db-service\.yaml` defines Service `db`, and is not applied/);
+  expect(await advice()).toMatch(/db-service\.yaml` defines Service `db`, which the cluster does not have/);
   save('db-service.yaml', SERVICE.replace('selector', 'selectr'));
   expect(await advice()).toMatch(/db-service\.yaml`, line \d+: Unknown field "selectr"/);
   save('shop.yaml', SHOP.replace('replicas:', 'minReadySecond: 5\n  replicas:'));

@@ -1,4 +1,5 @@
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
+import { OrreryError } from '../base/errors/index.ts';
 import type { Capabilities } from '../cluster/cluster.ts';
 import type { Visit } from '../contracts/explain/traffic.ts';
 import type { Explanations } from '../explain/explanations.ts';
@@ -69,9 +70,19 @@ test('on kind, a refused lab http breaks the paths until one succeeds', async ()
   const { app, context, explanations, linesOf } = kindCluster();
   const send = () => httpCommand.run([to, from], { cluster: explanations.cluster, explanations } as LabContext);
   await expect(send()).rejects.toThrow('refused');
-  expect(explanations.sentRequests.latest).toEqual([{ host: '10.96.0.9', node: from }]);
+  expect(explanations.sentRequests.latest).toEqual([{ host: '10.96.0.9', node: from, isUnresolved: false }]);
   expect(linesOf(explanations.latestRequest.draw(context)?.request)).toEqual(['failed', 'failed']);
   app.refuses = false;
   await send();
+  expect(explanations.sentRequests.latest.at(-1)?.code).toBe(200);
   expect(explanations.latestRequest.draw(context)).toBeUndefined();
+});
+
+test.each([[[]], [['--trace']]])('on kind, a name that no Service has is noted as such: %j', async (flags) => {
+  const { explanations } = kindCluster();
+  const { cluster } = explanations;
+  vi.spyOn(cluster.capability('inside')!, 'get').mockRejectedValue(new OrreryError('unknown-host', 'No Service.'));
+  const lab = { cluster, explanations, gate: { verdict: () => 'refuse' } } as unknown as LabContext;
+  await Promise.allSettled([httpCommand.run(['wbe.default', from, ...flags], lab)]);
+  expect(explanations.sentRequests.latest).toEqual([{ host: 'wbe.default', node: from, isUnresolved: true }]);
 });

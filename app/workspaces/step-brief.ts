@@ -63,7 +63,9 @@ export function textOf({ request, title, asks, checks, commands, limits, areSecr
     asks,
     section(
       'Checks',
-      checks.map(({ name, state, seen }) => `- [${state}] ${name}${seen ? `\n  ${seen}` : ''}`),
+      checks.map(
+        ({ name, state, seen }) => `- [${state}] ${name}${seen ? `\n${seen}`.replaceAll(/\n+/g, '\n  ') : ''}`,
+      ),
     ),
     section('My last commands', typed),
     section(

@@ -84,7 +84,11 @@ test('manifests: in the Editor, with Diff and Apply', async ({ orrery }, info) =
   await learner.replaceLine('minReadySecond', 'minReadySeconds: 5');
   await learner.press(/^Diff: /);
   await window.terminal.shows(/^\+ +minReadySeconds: 5/m);
-  await learner.isCorrected('explain', 'saving a file does not apply it');
+  await learner.isCorrected('explain', 'shop.yaml differs from the cluster.');
+  const difference = learner.step('explain').getByText('spec.minReadySeconds:');
+  await expect(difference).toBeHidden();
+  await learner.step('explain').getByText('Details').click();
+  await expect(difference).toBeVisible();
   await expect(learner.step('explain')).not.toContainText('Your last command failed');
   await window.page.screenshot({ path: info.outputPath('diff.png') });
   await learner.apply('shop configured');

@@ -125,7 +125,7 @@ test.each([
   await open({ checks: [{ id: 'serves', http: { url: 'http://web.default' } }] });
   await deploy();
   await expose(spec);
-  expect((await told())[0]).toContain(sentence);
+  expect((await told())[1]).toContain(sentence);
 });
 
 const REQUEST = { id: 'reaches', http: { url: 'http://web', pod: 'default/client' } };
@@ -152,17 +152,80 @@ test.each([
   await open({ checks: [REQUEST] });
   await startClientAndWeb();
   await restrict(spec);
-  expect((await told())[0]).toMatch(sentence);
+  expect((await told())[1]).toMatch(sentence);
 });
 
 test.each([
-  ['http://wbe', /not known\. The lookup reached the DNS server, and got no address for that name\.$/],
-  ['http://web', /refused\. Nothing accepted the connection at TCP port 8080 of a Pod of `web`\./],
+  ['http://web.example', /^The lookup reached the DNS server, and got no address for that name\.$/],
+  ['http://web', /^Nothing accepted the connection at TCP port 8080 of a Pod of `web`\./],
   ['http://10.96.9.9', /No Service rule or Pod took the connection to `10\.96\.9\.9:80`\.$/],
 ])('a failed request to %s is told with where it ended', async (url, sentence) => {
   await open({ checks: [{ ...REQUEST, http: { ...REQUEST.http, url } }] });
   await startClientAndWeb({ ports: [{ port: 80, targetPort: 8080 }] });
-  expect((await told())[0]).toMatch(sentence);
+  expect((await told())[1]).toMatch(sentence);
+});
+
+const SERVES = { id: 'serves', http: { url: 'http://web.default' } };
+const ROUTED = { id: 'routed', http: { url: 'http://gateway.orrery-gateway', host: 'web.example' } };
+const route = () =>
+  create('networking.k8s.io/v1', 'Ingress', 'web', {
+    spec: { defaultBackend: { service: { name: 'web', port: { number: 80 } } } },
+  });
+
+test.each([SERVES, ROUTED])('a Service that does not exist is told first: $id', async (check) => {
+  await open({ checks: [check] });
+  await route();
+  const lines = await told();
+  expect(lines[0]).toBe('There is no Service `web` in namespace `default`.');
+  expect(lines.join()).not.toContain('DNS');
+});
+
+const SLEEPS = { name: 'app', image: 'busybox:1.36', command: ['sleep', '3600'] };
+const PROBED = {
+  name: 'app',
+  image: 'nginx:1.27',
+  readinessProbe: { tcpSocket: { port: 80 }, initialDelaySeconds: 600 },
+};
+
+test.each([
+  [SERVES, { containers: [SLEEPS] }, /^A Pod of `web` may still be starting\./, /listens on no port/],
+  [ROUTED, { containers: [SLEEPS] }, /^A Pod of `web` may still be starting\./, /listens on no port/],
+  [SERVES, { containers: [PROBED] }, /^The Pod of Service `web` may still be starting\./, /no ready endpoint/],
+  [
+    SERVES,
+    { initContainers: [{ ...SLEEPS, name: 'init' }] },
+    /^The Pod of Service `web` is still starting\.$/,
+    /no ready/,
+  ],
+])('a Pod is said to be starting for a minute, and no port is blamed: %j %j', async (check, pod, early, late) => {
+  await open({ checks: [check] });
+  await route();
+  await expose({ ports: [{ port: 80, targetPort: 8080 }] });
+  await deploy('nginx:1.27', pod);
+  const lines = await told();
+  expect(lines[0]).toMatch(early);
+  expect(lines.join()).not.toContain('8080');
+  await bench.pass(60_000);
+  const later = (await told()).join();
+  expect(later).toMatch(late);
+  expect(later).not.toMatch(/starting|8080/);
+});
+
+test.each([
+  ['nginx:none', {}],
+  ['nginx:1.27', { nodeSelector: { disk: 'none' } }],
+  ['busybox:1.36', {}],
+])('a Pod that has failed is not said to be starting: %s %j', async (image, pod) => {
+  await open({ checks: [SERVES] });
+  await expose({ ports: [{ port: 80 }] });
+  await deploy(image, pod);
+  expect((await told()).join()).not.toContain('starting');
+});
+
+test('a command that logs in to other nodes is not said to have looked on its own', async () => {
+  const onNode = { node: 'worker-1', run: 'ssh worker-2 false', found: 'ssh worker-2 hostname' };
+  await open({ checks: [{ id: 'on', onNode }] });
+  expect(await told()).toEqual(['Found: `worker-2`.']);
 });
 
 test('a lookup that no DNS server takes names their Service', async () => {
@@ -170,7 +233,7 @@ test('a lookup that no DNS server takes names their Service', async () => {
   await startClientAndWeb();
   const patch = { kind: 'Deployment', metadata: { name: 'coredns', namespace: 'kube-system' }, spec: { replicas: 0 } };
   await act([{ patch }], bench.run.context());
-  expect((await told())[0]).toMatch(/port 53 of Service `kube-dns` on `worker-\d` has no endpoint for the DNS lookup/);
+  expect((await told())[1]).toMatch(/port 53 of Service `kube-dns` on `worker-\d` has no endpoint for the DNS lookup/);
 });
 
 test('a step that holds something back keeps to the symptom of a request', async () => {
@@ -187,7 +250,11 @@ test('a rule about a request is told with where it ended, and its words are only
   });
   await startClientAndWeb();
   await restrict(egress());
-  expect(await told()).toEqual([expect.stringContaining('dropped the DNS lookup'), 'Tip: Mind the port.']);
+  expect(await told()).toEqual([
+    expect.stringMatching(/^A request to/),
+    expect.stringContaining('dropped the DNS lookup'),
+    'Tip: Mind the port.',
+  ]);
 });
 
 test.each([

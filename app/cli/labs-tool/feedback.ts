@@ -17,8 +17,13 @@ export interface Told {
   readonly lines: readonly string[];
 }
 
-const linesOf = ({ finding, tip }: Feedback, between: readonly string[] = []): string[] =>
-  [finding && markdownOf(finding), ...between, tip && `Tip: ${markdownOf(tip)}`].flatMap((line) => line || []);
+const linesOf = ({ finding = '', details, tip }: Feedback, between: readonly string[] = []): string[] =>
+  [
+    ...markdownOf(finding).split(/\n+/),
+    details && `Details: ${markdownOf(details).replaceAll(/\n+/g, ' ')}`,
+    ...between,
+    tip && `Tip: ${markdownOf(tip)}`,
+  ].flatMap((line) => line || []);
 
 const isFailing = ({ role, state }: CheckView): boolean => role !== 'answer' && state === 'failing';
 

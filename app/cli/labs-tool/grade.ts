@@ -1,6 +1,7 @@
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
+import type { Step } from '../../contracts/lab/index.ts';
 import type { LoadedChapter } from '../../course/index.ts';
 import { emptyChapter } from '../../course/index.ts';
 import { readInside } from '../../grading/files.ts';
@@ -78,10 +79,17 @@ function drawWith({ chapter }: LoadedChapter, first: readonly string[]): Record<
   return { [drill.id]: [...new Set([...first, ...drill.pool.map(({ id }) => id)])].slice(0, drill.take) };
 }
 
+/** A case need not send the requests that its step asks for. If it sends one, they are part of the attempt. */
+function asGraded(step: Step, { whole, commands }: GradingCase): Step {
+  if (whole) return step;
+  const sendsRequest = commands.some((line) => /\blab http\b/.test(line));
+  return { ...step, checks: step.checks.filter(({ requested }) => !requested || (sendsRequest && requested.to)) };
+}
+
 /** Plays one attempt at a step. Yields a complaint when it is graded differently from what the case says. */
 export async function* gradeCase(attempt: GradingCase, loaded: LoadedChapter, bench: Bench): AsyncIterable<string> {
   const steps = loaded.chapter.steps.map((one) =>
-    attempt.whole && one.id === attempt.step ? one : withoutRequests(one),
+    one.id === attempt.step ? asGraded(one, attempt) : withoutRequests(one),
   );
   const graded = { ...loaded, chapter: { ...loaded.chapter, steps } };
   const run = await bench.open(graded, {

@@ -81,7 +81,8 @@ describe('the shop after a detour', { timeout: 120_000 }, () => {
     expect(checkOf('rights', 'may-change').finding ?? '').not.toContain('role.yaml');
 
     await bench.play(editsOf('rights'));
-    expect(checkOf('rights', 'may-change').finding).toMatch(/role\.yaml<\/code> differs from the cluster.*deployments/);
+    expect(checkOf('rights', 'may-change').finding).toContain('role.yaml</code> differs from the cluster');
+    expect(checkOf('rights', 'may-change').details).toContain('deployments');
 
     await bench.play(['kubectl apply -f role.yaml']);
     expect(checkOf('rights', 'passed').finding ?? '').not.toContain('role.yaml');
@@ -90,7 +91,7 @@ describe('the shop after a detour', { timeout: 120_000 }, () => {
   test('a file is not blamed for what a later command changed', async () => {
     await open('039-run-the-shop');
     await bench.play(editsOf('serve'));
-    expect(checkOf('serve', 'runs').finding).toMatch(/shop\.yaml<\/code> defines Deployment.*is not applied/);
+    expect(checkOf('serve', 'runs').finding).toMatch(/shop\.yaml<\/code> defines Deployment.*does not have/);
     await bench.play([APPLY, 'kubectl scale deployment/shop --replicas=0']);
     expect(checkOf('serve', 'runs').state).toBe('failing');
     expect(JSON.stringify(bench.stepView('serve'))).not.toContain('differs from the cluster');

@@ -67,13 +67,13 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     await open();
     save('my web.yaml', settings('slow'));
     expect(await told()).toBe(
-      "`my web.yaml` defines ConfigMap `web`, and is not applied. Run `kubectl apply -f 'my web.yaml'`.\nTip: The mode decides.",
+      "`my web.yaml` defines ConfigMap `web`, which the cluster does not have. Run `kubectl apply -f 'my web.yaml'`.\nTip: The mode decides.",
     );
     await bench.play(["kubectl apply -f 'my web.yaml'"]);
     expect(await told()).toMatch(/^In ConfigMap `web`, `mode` is `slow`\.\nTip: The mode decides\.$/);
     save('my web.yaml', settings('fast'));
     expect(await told()).toMatch(
-      /^`my web\.yaml` differs from the cluster.*`data\.mode: fast`.* Run `kubectl apply.* `mode` is `slow`\.\nTip: The mode decides\.$/,
+      /^`my web\.yaml` differs from the cluster\. Run `kubectl apply.*\n.* `mode` is `slow`\.\nDetails: .*`data\.mode: fast`.*\nTip: The mode decides\.$/,
     );
 
     await bench.run.resetStep('do', () => Promise.resolve(0));
@@ -115,7 +115,7 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     save('web.yaml', settings('fast').replace('metadata:', 'metadta:'));
     expect(await told()).toMatch(/refused.*line \d/);
     save('web.yaml', settings('fast').replace('\ndata:', '\ndta:'));
-    expect(await told()).toMatch(/^`web\.yaml` is not applied, .*refused.*line \d: Unknown field "dta"/);
+    expect(await told()).toMatch(/^`web\.yaml` is refused when you apply it.*line \d: Unknown field "dta"/);
     save('web.yaml', settings('fast').replace('  mode', '\tmode'));
     expect(await told()).toMatch(/refused.*line \d/);
     save('web.yaml', `${pod()}---\n${service(80)}`);
@@ -123,7 +123,7 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     save('web.yaml', `${pod({ args: ['a'] })}---\n${service(80)}`);
     expect(await told()).toMatch(/refused.*Delete the Pod/);
     save('web.yaml', `${pod()}---\n${service(81)}`);
-    expect(await told()).toMatch(/^`web\.yaml` differs.*port: 81/);
+    expect(await told()).toMatch(/^`web\.yaml` differs.*port: 81/s);
   });
 
   test('is no longer called refused once its kind is defined', async () => {
@@ -213,7 +213,7 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     ]);
     expect(await told()).not.toContain('web.yaml');
     await bench.play([{ edit: 'web.yaml', replace: '    default: "true"\n', with: '' }]);
-    expect(await told()).toMatch(/^`web\.yaml` differs.*default.*Remove the annotation/);
+    expect(await told()).toMatch(/^`web\.yaml` differs.*Remove the annotation.*Details: .*default/s);
   });
 
   test('says in which namespace it has landed', async () => {
@@ -267,9 +267,7 @@ describe('a file that is not applied', { timeout: 60_000 }, () => {
     ] as const;
     for (const [name, text] of edits) {
       save(name, text);
-      expect(await told()).toContain(
-        `\`${name}\` differs from the cluster, and saving a file does not apply it. Run \`${upgrade}\`.`,
-      );
+      expect(await told()).toContain(`\`${name}\` differs from the cluster. Run \`${upgrade}\`.`);
       await bench.play([upgrade]);
       expect(await told()).not.toContain('.yaml');
     }

@@ -104,12 +104,13 @@ export const checkSpecs = {
   }),
   /**
    * After the step's other checks passed, the learner has sent a request to one of these hosts, or has read a resource
-   * such as `pods` from the API server. `from` names a node.
+   * such as `pods` from the API server. `from` names a node, and `code` is the status that the request must have got.
    */
   requested: z
     .strictObject({
       to: z.array(z.string()).min(1).optional(),
       from: z.string().optional(),
+      code: z.number().int().optional(),
       reads: z.array(z.string()).min(1).optional(),
     })
     .refine(({ to, reads }) => to ?? reads, 'needs to or reads'),

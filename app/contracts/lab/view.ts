@@ -134,8 +134,10 @@ export type CheckState = 'unknown' | 'checking' | 'failing' | 'passing';
 
 /** How a failed check is told in chapters, tasks and reps. The texts are HTML. */
 export interface Feedback {
-  /** What is. It rests on what was read. */
+  /** What is. It rests on what was read, and begins with one short sentence. Several parts are paragraphs. */
   readonly finding?: string | undefined;
+  /** The finding's paths and values, which are folded. */
+  readonly details?: string | undefined;
   /** What is required, or where to look. It is the same for every failure, so it is shown with a label. */
   readonly tip?: string | undefined;
 }

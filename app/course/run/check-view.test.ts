@@ -157,6 +157,17 @@ describe('a failed check gives nothing away', () => {
   });
 });
 
+it('gives each part of a finding its own paragraph, and folds paths and values', () => {
+  const seen = { detail: 'A request failed.\n\nIt ended here.', folded: 'It has `spec.a: 1`.' };
+  const grade = { passed: false, expected: '', observed: '', seen, unapplied: 'It differs.', unappliedDetails: '`b`' };
+  const check = checkSchema.parse({ id: 'one', cel: 'false' });
+  expect(chapterCheckView(check, 'goal', grade, { isHidden: false })).toMatchObject({
+    finding: '<p>It differs.</p>\n<p>A request failed.</p>\n<p>It ended here.</p>',
+    details: '<p><code>b</code></p>\n<p>It has <code>spec.a: 1</code>.</p>',
+  });
+  expect(JSON.stringify(chapterCheckView(check, 'goal', grade, { isHidden: true }))).not.toContain('spec.a');
+});
+
 it("quotes the cluster's text as text", async () => {
   const { seen } = await viewOf(
     { assert: { kind: 'ConfigMap', metadata: { name: 'note' }, data: { word: 'a' } } },

@@ -2,7 +2,8 @@
 import type { Check, CheckView } from '../../contracts/lab/index.ts';
 import { milliseconds } from '../../grading/checks/duration.ts';
 import type { Grade } from '../../grading/grader.ts';
-import { sightingOfObserved } from '../../grading/sightings/sighting.ts';
+import { inParagraphs, sightingOfObserved } from '../../grading/sightings/sighting.ts';
+import { paragraphsHtml } from '../../shared/feedback.ts';
 import { inlineHtml } from '../loader/text.ts';
 
 type Role = CheckView['role'];
@@ -15,10 +16,11 @@ const OUTAGES = {
 const NO_WITNESS = 'What this is tested with is missing or not running. If you removed it, bring it back or reset.';
 
 /** These sentences quote the cluster, so they are not read as Markdown. */
-function htmlOf(sentence: string): string {
-  return sentence
+function htmlOf(sentences: string): string {
+  const html = sentences
     .replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)
     .replaceAll(/`([^`]+)`/g, '<code>$1</code>');
+  return paragraphsHtml(html.split('\n\n'));
 }
 
 const joined = (parts: readonly (string | false | undefined)[]): string => parts.filter(Boolean).join(' ');
@@ -33,25 +35,28 @@ interface Telling {
 const wasJudged = ({ isUnreachable, lacksWitness, isUnderway, hasNothingToJudge }: Grade): boolean =>
   !isUnreachable && !lacksWitness && !isUnderway && !hasNothingToJudge;
 
-/** HTML. What the check read, unless that only repeats its name beside the author's words. */
-function seenBy(check: Check, grade: Grade, { isHidden, task = '' }: Telling): string | undefined {
+/** HTML. What a check read. */
+type Reading = Pick<CheckView, 'finding' | 'details'>;
+
+/** Empty if it would only repeat the check's name beside the author's words. */
+function seenBy(check: Check, grade: Grade, { isHidden, task = '' }: Telling): Reading {
   const hasWords = check.failure_message !== undefined;
   // The learner asked for the rehearsal, and its result is the step's subject.
   if ((check.rehearsal ?? check.hang) && grade.observed && (!isHidden || !(hasWords || check.seen)))
-    return inlineHtml(grade.observed);
-  const { symptom, detail, about = '', fallback } = grade.seen ?? sightingOfObserved(grade.observed);
+    return { finding: inlineHtml(grade.observed) };
+  const { symptom, detail, about = '', fallback, folded = '' } = grade.seen ?? sightingOfObserved(grade.observed);
   const isKnown = `${check.name} ${task}`.includes(about);
-  if (detail && !isHidden && (!hasWords || isKnown)) return htmlOf(detail);
-  if (check.seen && wasJudged(grade)) return inlineHtml(check.seen);
+  if (detail && !isHidden && (!hasWords || isKnown)) return { finding: htmlOf(detail), details: htmlOf(folded) };
+  if (check.seen && wasJudged(grade)) return { finding: inlineHtml(check.seen) };
   const sentence = symptom ?? (hasWords ? undefined : fallback);
-  return sentence && htmlOf(sentence);
+  return sentence ? { finding: htmlOf(sentence), details: symptom && htmlOf(folded) } : {};
 }
 
 /** Markdown. What is wrong whatever the check reads: the author's words assume a running cluster and applied files. */
 function circumstances({ outage, leftOff, unapplied }: Grade, isHidden: boolean): string {
   // Any client can tell that the API server does not answer, but not why.
   const off = outage ? OUTAGES[isHidden ? 'unexplained' : outage] : leftOff;
-  return joined([off && `**${off}** That may be why this fails.`, unapplied]);
+  return inParagraphs([off && `**${off}** That may be why this fails.`, unapplied]);
 }
 
 /** Markdown. A sentence that fits this state in particular. */
@@ -61,18 +66,20 @@ function remarkOn({ over, requires }: Check, { hint, lacksWitness, isUnderway }:
   return `Nothing is wrong so far. It has to stay that way for ${milliseconds(over.duration) / 1_000} seconds.`;
 }
 
-/** @param sentence HTML: what the check read, where that belongs in the finding */
-function failure(check: Check, role: Role, grade: Grade, isHidden: boolean, sentence?: string): CheckView {
+/** @param reading what the check read, where that belongs in the finding */
+function failure(check: Check, role: Role, grade: Grade, isHidden: boolean, reading: Reading = {}): CheckView {
   const { needsReset, error, lasting, outage, isHintNew } = grade;
   const remark = remarkOn(check, grade);
   const words = inlineHtml(joined([check.failure_message, grade.advice]));
   // A rule has one way to be broken, so its words say what has happened. A request can fail in many.
   const isRule = (role === 'constraint' && !check.http) || needsReset === true;
-  const finding = joined([
+  // A remark takes the place of what was read, but not of the value that was found.
+  const isRead = remark ? (grade.seen?.isValue && !isHidden) || grade.hasNothingToJudge : !(outage && error);
+  const details = paragraphsHtml([inlineHtml(grade.unappliedDetails ?? ''), isRead && reading.details]);
+  const finding = paragraphsHtml([
     inlineHtml(circumstances(grade, isHidden)),
     isRule && !grade.lacksWitness && words,
-    // A remark takes the place of what was read, but not of the value that was found.
-    (remark ? (grade.seen?.isValue && !isHidden) || grade.hasNothingToJudge : !(outage && error)) && sentence,
+    isRead && reading.finding,
     remark && inlineHtml(remark),
   ]);
   const tip = !isRule && !remark && !outage && wasJudged(grade) && words;
@@ -83,6 +90,7 @@ function failure(check: Check, role: Role, grade: Grade, isHidden: boolean, sent
     ...(lasting && !check.requires ? { lasting } : {}),
     ...(needsReset ? { needsReset } : {}),
     ...(finding ? { finding } : {}),
+    ...(details ? { details } : {}),
     ...(isHintNew ? { isFindingNew: true } : {}),
     ...(tip ? { tip } : {}),
   };
@@ -105,11 +113,11 @@ export function checkView(check: Check, role: Role, grade: Grade | undefined, is
   const written = check.seen && wasJudged(grade) ? inlineHtml(check.seen) : undefined;
   const sentence = isOver && seen?.ending ? htmlOf(seen.ending) : written;
   return {
-    ...failure(check, role, grade, false, sentence),
+    ...failure(check, role, grade, false, { finding: sentence }),
     ...(expected ? { expected } : {}),
     ...(observed ? { observed } : {}),
     // A name that is sought is an expected value, which a rep keeps to itself.
-    ...(seen?.detail && !seen.about ? { seen: htmlOf(seen.detail) } : {}),
+    ...(seen?.detail && !seen.about ? { seen: htmlOf(inParagraphs([seen.detail, seen.folded])) } : {}),
   };
 }
 
@@ -118,8 +126,9 @@ export function chapterCheckView(check: Check, role: Role, grade: Grade | undefi
   if (!grade || grade.passed) return checkView(check, role, grade);
   if (role === 'answer') return failure(check, role, grade, telling.isHidden);
   // Only the learner can have broken a rule, so its details are no secret.
-  const seen = seenBy(check, grade, { ...telling, isHidden: telling.isHidden && role === 'goal' });
-  const view = failure(check, role, grade, telling.isHidden, seen);
+  const reading = seenBy(check, grade, { ...telling, isHidden: telling.isHidden && role === 'goal' });
+  const view = failure(check, role, grade, telling.isHidden, reading);
+  const seen = paragraphsHtml([reading.finding, reading.details]);
   if (view.state !== 'failing') return view;
   const objects = role === 'goal' && !grade.outage ? (grade.seen?.objects ?? []) : [];
   const distinct = [...new Map(objects.map((one) => [JSON.stringify(one), one])).values()];
@@ -137,9 +146,11 @@ const LONG_FINDING = 80;
 /** Several checks often fail on the same object, and then find the same. */
 export function withoutRepeats(checks: readonly CheckView[]): CheckView[] {
   return checks.map((check, index) => {
-    const { objects: _objects, isFindingNew: _isNew, ...rest } = check;
+    const { objects: _objects, isFindingNew: _isNew, details, ...rest } = check;
     const { finding = '', role } = check;
-    const isRepeat = role === 'goal' && finding.length > LONG_FINDING && finding === checks[index - 1]?.finding;
+    const above = checks[index - 1];
+    const isSame = finding === above?.finding && details === above.details;
+    const isRepeat = role === 'goal' && finding.length > LONG_FINDING && isSame;
     return isRepeat ? { ...rest, finding: 'As above.' } : check;
   });
 }

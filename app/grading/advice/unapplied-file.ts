@@ -4,18 +4,26 @@ import type { CheckContext } from '../checks/check.ts';
 import type { Goal, StepFiles } from '../scene.ts';
 import { candidatesAmong, type Candidate } from '../unapplied/candidates.ts';
 import { concernsOf, type Failed } from '../unapplied/concerns.ts';
-import { flawOf, stateOf } from '../unapplied/examine.ts';
+import { flawOf, repetitionIn, stateOf } from '../unapplied/examine.ts';
 import { fileUsesOf, isWithin, type FileUses } from '../unapplied/file-uses.ts';
 import { isUpgradePending } from '../unapplied/helm-files.ts';
+import { checkOf, type Inquiry } from '../unapplied/inquiry.ts';
 import { isPatchPending } from '../unapplied/patch-file.ts';
-import { checkOf, inOrderOfNaming, isReason, mayBeNamed, type Inquiry } from '../unapplied/rule.ts';
+import { roleOf } from '../unapplied/role.ts';
+import { inOrderOfNaming, isReason, standsFor } from '../unapplied/rule.ts';
 import { standingsOf } from '../unapplied/standing.ts';
-import { applyCommand, EDIT_WAITS, notSaved, notSent, sentenceOn, type State } from '../unapplied/words.ts';
+import {
+  applyCommand,
+  EDIT_WAITS,
+  notSaved,
+  notSent,
+  wordsOn,
+  type FileWords,
+  type State,
+} from '../unapplied/words.ts';
 import { writtenFiles, type WrittenFile } from '../unapplied/written-files.ts';
 
-export interface FileAdvice {
-  /** Markdown. Which file is not saved or not applied, and what to run. */
-  readonly unapplied: string;
+export interface FileAdvice extends FileWords {
   /** Undefined while `kubectl edit` waits. */
   readonly unappliedPath?: string | undefined;
 }
@@ -72,8 +80,7 @@ async function pendingManifest(
   const standings = (await Promise.all(ofFiles)).flat();
   const failing = new Map(open.map((failed, index) => [failed, concerns[index]!]));
   const inquiry = { ...stepFiles, uses, otherSteps: stepFiles.otherSteps.map(fileUsesOf), failing, standings };
-  const nameable = candidates.filter((one) => mayBeNamed(one, inquiry));
-  for (const file of inOrderOfNaming(nameable, inquiry)) {
+  for (const file of inOrderOfNaming(candidates, inquiry)) {
     const told = await adviceOn(file, inquiry, context);
     if (told) return told;
   }
@@ -83,12 +90,14 @@ async function pendingManifest(
 async function adviceOn(file: Candidate, inquiry: Inquiry, context: CheckContext): Promise<Told | undefined> {
   const standings = inquiry.standings.filter((one) => one.file === file);
   const reasons = standings.filter((one) => isReason(one, inquiry));
-  const flaw = file.isOwn && file.isEdited ? await flawOf(file, context) : undefined;
+  const flaw = roleOf(file, inquiry) === 'attempt' ? await flawOf(file, context) : undefined;
   const states: (State | undefined)[] = flaw
     ? [flaw]
     : await Promise.all(reasons.map((one) => stateOf(one, inquiry, context)));
+  const isWorkedOn = file.isEdited && standings.some((one) => standsFor(one, inquiry));
+  const repetition = isWorkedOn && !flaw ? repetitionIn(file, context) : undefined;
   // kubectl applies the other documents of a file, so the refused one is what remains.
-  const state = states.find((one) => one && 'refusal' in one) ?? states.find(Boolean);
+  const state = states.find((one) => one && 'refusal' in one) ?? repetition ?? states.find(Boolean);
   if (!state) return undefined;
   const checks = [...inquiry.failing.keys()];
   const [check] = checks.find((failed) => reasons.some((one) => checkOf(one, inquiry) === failed)) ?? checks[0]!;
@@ -96,7 +105,7 @@ async function adviceOn(file: Candidate, inquiry: Inquiry, context: CheckContext
     ({ definition, namespace }) => namespace && !definition.object.metadata.namespace,
   );
   const command = applyCommand(file.path, placed?.namespace, file.sending);
-  return { check, unapplied: sentenceOn(file, state, command, inquiry.hidesDetails), unappliedPath: file.path };
+  return { check, ...wordsOn(file, state, command, inquiry.hidesDetails), unappliedPath: file.path };
 }
 
 /** A file that is no manifest: a patch, or an input of Helm. */

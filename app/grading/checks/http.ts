@@ -4,8 +4,8 @@ import type { CheckSpecs } from '../../contracts/lab/index.ts';
 import { FIRST_ERROR_CODE } from '../../explain/traffic/outcome.ts';
 import { failureSighting, NO_ADDRESS, responseSighting } from '../sightings/http-sightings.ts';
 import { requestEnd } from '../sightings/request-end.ts';
-import { targetSighting } from '../sightings/request-targets.ts';
-import type { Sighting } from '../sightings/sighting.ts';
+import { targetSighting, type Target } from '../sightings/request-targets.ts';
+import { inParagraphs, type Sighting } from '../sightings/sighting.ts';
 import type { CheckContext, CheckResult, CheckType } from './check.ts';
 import { fillExpressions } from './expression.ts';
 
@@ -36,15 +36,18 @@ async function withPath(
   { url, spec, outcome, record }: Sent,
   context: CheckContext,
 ): Promise<Sighting> {
-  const target = spec.fails ? {} : await targetSighting(url, spec, outcome, context).catch((): Sighting => ({}));
+  const target: Target = spec.fails ? {} : await targetSighting(url, spec, outcome, context).catch((): Target => ({}));
   const errorStatus = !spec.fails && typeof outcome === 'number' && outcome >= FIRST_ERROR_CODE ? outcome : undefined;
   const end = record && (await requestEnd(record, spec.pod, errorStatus, context).catch(() => undefined));
   // With a response, the target is a route or a Service that did pass the request on.
   const serviceSays = end && typeof outcome === 'string' ? end.serviceSays : 'more';
-  const ofTarget = serviceSays === 'nothing' ? '' : target.detail;
-  const ofRecord = serviceSays === 'same' && ofTarget ? '' : end?.sentence;
-  const ending = [ofRecord, ofTarget].filter(Boolean).join(' ');
-  return { ...seen, objects: target.objects ?? [], ...(ending && { ending, detail: `${seen.detail} ${ending}` }) };
+  const ofTarget: Target = serviceSays === 'nothing' || end?.starting ? {} : target;
+  const lead = end?.starting ?? ofTarget.lead;
+  const ofRecord = serviceSays === 'same' && (lead ?? ofTarget.detail) ? '' : end?.sentence;
+  const path = [ofRecord, ofTarget.detail].filter(Boolean).join(' ');
+  const ending = inParagraphs([lead, path]);
+  const detail = inParagraphs([lead, seen.detail, path]);
+  return { ...seen, objects: target.objects ?? [], ...(ending && { ending, detail }) };
 }
 
 const once: CheckType<'http'> = {

@@ -1,5 +1,5 @@
 import type { Check } from '../../contracts/lab/index.ts';
-import { sightingOfObserved, withFullStop } from '../sightings/sighting.ts';
+import { inParagraphs, sightingOfObserved, withFullStop } from '../sightings/sighting.ts';
 import type { CheckContext, CheckResult, CheckType, Gain } from './check.ts';
 
 type RunCheck = (check: Check, context: CheckContext) => Promise<CheckResult>;
@@ -25,16 +25,18 @@ function inWords({ gain: { step, chapter, check }, result }: Loss): string {
   // A sentence that only names an object says less than the author's.
   const detail = (about !== undefined || found === undefined ? check.seen : undefined) ?? found;
   const lost = `This held in the step ${place}, but does not now: ${withFullStop(check.name ?? check.id)}`;
-  return detail ? `${lost} ${detail}` : lost;
+  return inParagraphs([lost, detail]);
 }
 
 function verdictOn(losses: readonly Loss[]): CheckResult {
   const sentences = losses.slice(0, MOST_NAMED).map(inWords);
   const more = losses.length - MOST_NAMED;
   if (more > 0) sentences.push(more === 1 ? 'One more check fails.' : `${more} more checks fail.`);
-  const observed = sentences.join(' ');
+  const symptom = inParagraphs(sentences);
+  const folded = inParagraphs(losses.slice(0, MOST_NAMED).map(({ result }) => result.seen?.folded));
+  const observed = inParagraphs([symptom, folded]).replaceAll('\n\n', ' ');
   const advice = losses[0]?.gain.check.failure_message;
-  return { passed: false, expected: EXPECTED, observed, seen: { symptom: observed }, advice };
+  return { passed: false, expected: EXPECTED, observed, seen: { symptom, folded }, advice };
 }
 
 /** Checks of earlier steps still hold. Only those of steps that the learner did are run. */

@@ -3,6 +3,7 @@ import { DryRunError } from '../manifests/as-stored.ts';
 import { mismatchesOf, unreadableIn, type Mismatch } from '../manifests/compare.ts';
 import { readManifests, type ManifestFolder } from '../manifests/read-manifests.ts';
 import { cannotRead, editorMessage, exportedInWords } from '../manifests/words.ts';
+import { inParagraphs } from '../sightings/sighting.ts';
 import type { CheckContext, CheckResult, CheckType } from './check.ts';
 
 /** More would bury the step. The others are named once these are fixed. */
@@ -22,7 +23,10 @@ async function verdictOn(spec: CheckSpecs['manifests'], context: CheckContext): 
       return { passed: true, observed: 'they agree', advice: exportedInWords(reading.definitions) };
     if (!nearest || isNearer(mismatches, nearest)) nearest = mismatches;
   }
-  return { passed: false, observed: await mismatchesInWords(nearest ?? [], folder, context) };
+  const told = await mismatchesInWords(nearest ?? [], folder, context);
+  const detail = inParagraphs([...new Set(told.map(({ text, summary = text }) => summary))]);
+  const folded = inParagraphs(told.map(({ text, summary }) => summary && text));
+  return { passed: false, observed: told.map(({ text }) => text).join(' '), seen: { detail, folded } };
 }
 
 /** A reading that has the objects says more than one that lacks them, however many fields differ. */
@@ -35,24 +39,29 @@ async function mismatchesInWords(
   mismatches: readonly Mismatch[],
   { texts, readings }: ManifestFolder,
   context: CheckContext,
-): Promise<string> {
+): Promise<Mismatch[]> {
   const messageOn = (file: string): Promise<string | undefined> => editorMessage(file, texts.get(file) ?? '', context);
   const refused = mismatches.find(({ refusedFile }) => refusedFile);
-  if (refused) return (await messageOn(refused.refusedFile!)) ?? refused.text;
+  if (refused) return [{ text: (await messageOn(refused.refusedFile!)) ?? refused.text }];
   const named = mismatches.slice(0, MOST_NAMED);
   // One remedy is enough to read, and it follows the last difference that it cures.
   const remedy = named.find((one) => one.remedy)?.remedy;
   const cured = named.findLast((one) => remedy && one.remedy === remedy);
-  const sentences = named.map((one) => (one === cured ? `${one.text} ${remedy}` : one.text));
+  const sentences = named.flatMap((one) => (remedy && one === cured ? [one, { text: remedy }] : one));
   const more = mismatches.length - MOST_NAMED;
-  if (more > 0) sentences.push(more === 1 ? 'There is one more difference.' : `There are ${more} more differences.`);
+  if (more > 0) {
+    const text = more === 1 ? 'There is one more difference.' : `There are ${more} more differences.`;
+    // It is folded with the differences that it follows.
+    sentences.push({ text, summary: named.at(-1)?.summary });
+  }
   if (mismatches.some(({ lacksManifest }) => lacksManifest)) {
     const [unreadable] = readings.flatMap((reading) => reading.unreadable);
     const suspects = unreadable ? [unreadable.file] : [...texts.keys()];
     const marked = (await Promise.all(suspects.map(messageOn))).find(Boolean);
-    sentences.push(marked ?? (unreadable ? cannotRead(unreadable) : ''));
+    const text = marked ?? (unreadable && cannotRead(unreadable));
+    if (text) sentences.push({ text });
   }
-  return sentences.join(' ').trim();
+  return sentences;
 }
 
 /** The cluster agrees with the manifests in a folder of the learner's, however they are laid out. */

@@ -44,6 +44,8 @@ export const onNode: CheckType<'onNode'> = {
     const misplaced = context.wantsFindings && misplacedResult(command.run, command.node, context);
     if (misplaced) return misplaced;
     const print = async (run: string): Promise<string> => (await runOnNode({ ...command, run }, context)).output;
-    return { passed: false, ...(await commandFinding(command, { place: `on ${command.node}`, code }, print)) };
+    // A command that logs in to other nodes only starts on this one.
+    const place = /\bssh /.test(command.run) ? undefined : `on ${command.node}`;
+    return { passed: false, ...(await commandFinding(command, { place, code }, print)) };
   },
 };

@@ -16,15 +16,15 @@ const MARKER = '=found=';
 /** @param print runs a script in the same place, and returns what the terminal showed, where that is known */
 export async function commandFinding(
   { run, expected, found }: CommandCheck,
-  { place, code }: { readonly place: string; readonly code: number },
+  { place, code }: { readonly place: string | undefined; readonly code: number },
   print: (script: string) => Promise<string | undefined>,
 ): Promise<Finding & { readonly seen: Sighting }> {
   const script = `m=found; echo "=$m="; (${found}) 2>&1 | head -n 12 | cut -c1-100; echo "=$m="`;
   const output = found === undefined ? undefined : (await print(script))?.split(MARKER).at(-2);
   const lines = output?.split('\n').flatMap((line) => line.trim() || []);
   return {
-    expected: `${expected ?? `this command succeeds: ${shortened(run)}`} (${place})`,
+    expected: `${expected ?? `this command succeeds: ${shortened(run)}`}${place ? ` (${place})` : ''}`,
     observed: lines ? lines.join('; ') || 'nothing' : `the test failed with exit code ${code}`,
-    seen: lines?.length ? { detail: `Found ${place}: ${lines.map(quoted).join(', ')}.` } : {},
+    seen: lines?.length ? { detail: `Found${place ? ` ${place}` : ''}: ${lines.map(quoted).join(', ')}.` } : {},
   };
 }

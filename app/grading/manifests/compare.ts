@@ -14,6 +14,7 @@ import {
   code,
   copiesInWords,
   differenceInWords,
+  differsFromCluster,
   leftoverRemedy,
   subjectOf,
   unservedKind,
@@ -23,6 +24,8 @@ type Spec = CheckSpecs['manifests'];
 
 export interface Mismatch {
   readonly text: string;
+  /** The text has a field's path and value, and this is what stands in its place until it is unfolded. */
+  readonly summary?: string | undefined;
   /** kubectl would refuse this file, and the editor may say better why. */
   readonly refusedFile?: string;
   /** No file defines the object, perhaps because of a mistake in one. */
@@ -126,6 +129,7 @@ async function compareObject(
   const mayReplace = kept.length > 0 && (await isReplaceable(inSameFile, spec.namespace, context));
   return (causes.length > 0 ? causes : found).map((difference) => ({
     text: differenceInWords(definition, difference),
+    summary: differsFromCluster(file),
     ...(kept.includes(difference) && { remedy: leftoverRemedy(definition, spec.namespace, mayReplace) }),
   }));
 }

@@ -36,6 +36,8 @@ function shown(value: unknown): string {
   return text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text.trim();
 }
 
+export const differsFromCluster = (file: string): string => `${code(file)} differs from the cluster.`;
+
 export function differenceInWords({ file, object }: Definition, difference: Difference): string {
   const { path, inFile, inCluster } = difference;
   const [source, subject, field] = [code(file), subjectOf(keyOf(object)), pathInWords(path)];

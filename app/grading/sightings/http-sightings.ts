@@ -40,12 +40,12 @@ export function responseSighting(
   if (spec.fails || response.code !== (spec.code ?? 200)) {
     const isError = !spec.fails && response.code >= ERRORS_FROM;
     const gist = isError ? gistOfResponse(response.body) : undefined;
-    const words = gist ? `: ${code(gist)}` : '';
+    const words = gist ? ` It says ${code(gist)}.` : '';
     return {
       symptom: isError
         ? 'A test request got an error in response.'
         : 'A test request got a response that it should not get.',
-      detail: `${request} got a response with status ${response.code}${words}.`,
+      detail: `${request} got a response with status ${response.code}.${words}`,
     };
   }
   return {

@@ -4,7 +4,7 @@ export const isReady = ({ status }: Pod): boolean =>
   status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') ?? false;
 
 /** The reasons of a container that is on its way. */
-const STARTING = ['ContainerCreating', 'PodInitializing'];
+export const STARTING = ['ContainerCreating', 'PodInitializing'];
 
 /** The scheduler's own count of its reasons, without what it says about preemption. */
 function schedulerReport({ status }: Pod): string {

@@ -15,7 +15,7 @@ async function toldOf(hops: string, errorStatus: number | undefined): Promise<st
     const address = hop.replace('!', '');
     return { dialled: address, address, port: 80, outcome: hop === address ? 'connected' : 'refused' } as const;
   });
-  const context = { cluster: { client } } as unknown as CheckContext;
+  const context = { cluster: { client, capability: () => undefined } } as unknown as CheckContext;
   return (await requestEnd({ connections }, undefined, errorStatus, context))?.sentence;
 }
 

@@ -7,6 +7,7 @@ import { isolates, type Direction } from '../../explain/why/causes/network-polic
 import type { CheckContext } from '../checks/check.ts';
 import { listObjects } from '../checks/objects.ts';
 import { code, listed } from './sighting.ts';
+import { isListening, startingPods } from './starting-pods.ts';
 
 /** Where the simulator runs the proxy of every Ingress and Gateway. */
 const PROXY_NAMESPACE = 'orrery-gateway';
@@ -18,6 +19,8 @@ export interface RequestEnd {
   readonly sentence: string;
   /** What the Service that the request was sent to says about it: the same in more detail, more, or nothing. */
   readonly serviceSays: 'same' | 'more' | 'nothing';
+  /** The Pod that refused the connection has only just started. */
+  readonly starting?: string;
 }
 
 const SERVICE_SAYS: Readonly<Record<ConnectionAttempt['outcome'], RequestEnd['serviceSays']>> = {
@@ -43,6 +46,8 @@ function nameOf({ metadata: { name, labels, ownerReferences } }: Stored<Pod>): s
   if (!owner) return `Pod ${code(name)}`;
   return `a Pod of ${code(owner.name.replace(`-${labels?.['pod-template-hash']}`, ''))}`;
 }
+
+const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 const destinationOf = ({ to, address, protocol, port }: Hop): string =>
   `${protocol} port ${port} of ${to ? nameOf(to) : code(address)}`;
@@ -94,7 +99,9 @@ async function lossOf(hop: Hop, subject: string, context: CheckContext): Promise
         ? `A Service rule on ${code(ruleNode)} sent ${subject} to an address that no running Pod has.`
         : `No Service rule or Pod took ${subject} to ${await dialledBy(hop, context)}.`;
     case 'refused':
-      return `Nothing accepted ${subject} at ${destinationOf(hop)}.`;
+      return hop.to && isListening(hop.to, context) === false
+        ? `${capitalized(nameOf(hop.to))} listens on no port, so it refused ${subject}.`
+        : `Nothing accepted ${subject} at ${destinationOf(hop)}.`;
     case 'lost':
       return `The network lost ${subject} on its way to ${destinationOf(hop)}.`;
     case 'connected':
@@ -144,13 +151,17 @@ export async function requestEnd(
   if (connections.length === 0) {
     const loss = await lossOf({ ...ends, protocol: 'UDP' }, 'the DNS lookup', context);
     if (loss) return { sentence: loss, serviceSays: 'nothing' };
-    return { sentence: 'The lookup reached the DNS server, and got no address for that name.', serviceSays: 'more' };
+    return { sentence: 'The lookup reached the DNS server, and got no address for that name.', serviceSays: 'same' };
   }
   const isPassedOn = from && before;
   const sentence = await lossOf({ ...ends, protocol: 'TCP' }, 'the connection', context);
   const connected = connections.filter(({ outcome }) => outcome === 'connected').map(({ address }) => podAt(address));
   const answerer = errorStatus === undefined ? undefined : whoAnswered(connected, errorStatus);
   if (!sentence) return answerer ? { sentence: answerer, serviceSays: 'more' } : undefined;
+  const { to } = ends;
+  const isSilent = last.outcome === 'refused' && to && isListening(to, context) === false;
+  const starting = isSilent && startingPods(capitalized(nameOf(to)), [to], context);
+  if (starting) return { sentence: answerer ?? '', starting, serviceSays: 'nothing' };
   // A denial names the sender itself.
   const reached =
     isPassedOn && !last.outcome.endsWith('-denied')
@@ -158,6 +169,6 @@ export async function requestEnd(
       : undefined;
   return {
     sentence: [answerer ?? reached, sentence].filter(Boolean).join(' '),
-    serviceSays: SERVICE_SAYS[last.outcome],
+    serviceSays: isSilent ? 'nothing' : SERVICE_SAYS[last.outcome],
   };
 }

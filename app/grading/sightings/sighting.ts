@@ -1,14 +1,16 @@
 import type { ObjectRef } from '../../contracts/explain/object-ref.ts';
 
 /**
- * What a failed check saw, in plain sentences in which backticks mark code. None of them says what the
- * check expected, because that is the solution.
+ * What a failed check saw, in plain sentences in which backticks mark code and an empty line begins a paragraph.
+ * The first sentence is short. None of them says what the check expected, because that is the solution.
  */
 export interface Sighting {
   /** It has no name, value or reason, so it can be told while the learner looks for a fault or an answer. */
   readonly symptom?: string;
   /** It takes the symptom's place when nothing is hidden. */
   readonly detail?: string;
+  /** Fields' paths and values, which are too long to stand among the sentences. */
+  readonly folded?: string;
   /** The detail tells a field's value, which says more than a state such as "not ready". */
   readonly isValue?: boolean;
   /** The part of the detail that tells where a request ended. A task shows it beside the request's error. */
@@ -32,6 +34,9 @@ export function code(value: string): string {
 /** `a`, `a and b`, `a, b and c` */
 export const listed = (parts: readonly string[]): string =>
   parts.length > 1 ? `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}` : parts.join('');
+
+export const inParagraphs = (parts: readonly (string | false | undefined)[]): string =>
+  parts.filter(Boolean).join('\n\n');
 
 export const withFullStop = (text: string): string => text.trim().replace(/(?<![.!?…])$/, '.');
 

@@ -1,9 +1,11 @@
 // Finds out what applying a file would do.
 import type { CheckContext } from '../checks/check.ts';
 import { keyOf } from '../manifests/read-manifests.ts';
+import { remembered } from '../manifests/remembered.ts';
 import {
   cannotRead,
   code,
+  copiesInWords,
   differenceInWords,
   editorMessage,
   leftoverRemedy,
@@ -11,7 +13,9 @@ import {
   unservedKind,
 } from '../manifests/words.ts';
 import type { Candidate } from './candidates.ts';
-import type { Inquiry } from './rule.ts';
+import type { Inquiry } from './inquiry.ts';
+import { repeatedField } from './repeated-field.ts';
+import { overwriterOf } from './rivals.ts';
 import type { Standing } from './standing.ts';
 import { refusalToCreate, tryUpdate, type Refusal } from './unsent-changes.ts';
 import { POD_IS_FIXED, quotedRefusal, type State } from './words.ts';
@@ -26,6 +30,12 @@ export async function flawOf({ path, text, reading }: Candidate, context: CheckC
   const plain = unreadable ? cannotRead(unreadable) : 'A document lacks its `apiVersion`, `kind` or name.';
   if (unreadable?.file === path && unreadable.text === undefined) return { refusal: plain };
   return { refusal: (await editorMessage(unreadable?.file ?? path, unreadable?.text ?? text, context)) ?? plain };
+}
+
+/** Such a file can agree with the cluster, and still not do what the learner has written. */
+export function repetitionIn({ path, text }: Candidate, context: CheckContext): State | undefined {
+  const repeated = remembered(context, `repeated ${path}`, text, () => repeatedField(text));
+  return repeated && { repeated };
 }
 
 /** Undefined if the file only spells something differently. */
@@ -59,5 +69,9 @@ export async function stateOf(standing: Standing, inquiry: Inquiry, context: Che
   }
   if (!changes[0]) return undefined;
   if (appliedIn) return { misplaced: `in namespace ${code(appliedIn)}, and not in ${code(namespace)}` };
-  return { difference: differenceInWords(definition, changes[0]) };
+  const winner = overwriterOf(standing, inquiry)?.definition;
+  return {
+    difference: differenceInWords(definition, changes[0]),
+    ...(winner && { remedy: copiesInWords({ earlier: definition, winner }) }),
+  };
 }

@@ -209,18 +209,31 @@ test.each(['git push', 'helm install web ./chart'])('kubectl apply is not advise
 });
 
 test('a value or a refusal is never told in a step that hides details', async () => {
-  const told = async (hidesDetails: boolean): Promise<string | undefined> =>
-    (await advice([READS_WEB], {}, { hidesDetails }))?.unapplied;
+  const told = async (hidesDetails: boolean): Promise<string> => {
+    const { unapplied, unappliedDetails = '' } = (await advice([READS_WEB], {}, { hidesDetails }))!;
+    return unapplied + unappliedDetails;
+  };
   apply(settings('the cause'));
   save('web.yaml', settings('fast'));
   expect(await told(false)).toContain('the cause');
-  expect(await told(true)).toBe(
-    '**`web.yaml` differs from the cluster, and saving a file does not apply it.** Run `kubectl apply -f web.yaml`.',
-  );
+  expect(await told(true)).toBe('**`web.yaml` differs from the cluster.** Run `kubectl apply -f web.yaml`.');
   refusal = 'the reason';
   expect(await told(false)).toContain('the reason');
   expect(await told(true)).toBe(
-    '**`web.yaml` is not applied, because applying it is refused.** Run `kubectl apply -f web.yaml` to see why.',
+    '**`web.yaml` is refused when you apply it.** Run `kubectl apply -f web.yaml` to see why.',
+  );
+});
+
+test('a field that stands twice is told, although the file agrees with the cluster', async () => {
+  const text = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: web }\ndata:\n  mode: slow\n';
+  for (const name of ['web.yaml', 'scratch.yaml']) save(name, text);
+  apply(settings('slow'));
+  beginStep();
+  save('scratch.yaml', text.replace('web', 'other').replace('\ndata:', '$&\n  mode: fast'));
+  expect(await named(READS_WEB, APPLY_WEB)).toBeUndefined();
+  save('web.yaml', text.replace('\ndata:', '$&\n  mode: fast'));
+  expect((await advice([READS_WEB], APPLY_WEB))?.unapplied).toBe(
+    '**`web.yaml` has `mode` twice.** kubectl uses the one in line 6, and ignores the one in line 5. Keep only one.',
   );
 });
 

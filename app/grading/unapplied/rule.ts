@@ -1,35 +1,55 @@
-// The one rule that decides which file may be named, for which of its objects, and beside which check.
-import { posix } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
-import { subjectOf, type Subject } from '../advice/subjects.ts';
-import { keyOf } from '../manifests/read-manifests.ts';
+// The one rule that decides which file is named. An object is a reason to name its file if all three hold:
+// 1. It is pending: the cluster lacks it, or has another version.
+// 2. No other file speaks for it (`rivals.ts`).
+// 3. It is within the reach of the file's role in the step (`role.ts`). The closer the role, the wider the reach.
+import { subjectOf } from '../advice/subjects.ts';
 import { lastApplied } from '../manifests/writers.ts';
-import type { StepFiles } from '../scene.ts';
 import { byLikelihood, rankOf, type Candidate } from './candidates.ts';
-import { isSubject, type Failed } from './concerns.ts';
-import { isWithin, type FileUses } from './file-uses.ts';
+import { agrees, checkOf, defines, isExport, type Inquiry } from './inquiry.ts';
+import { speaksForObject } from './rivals.ts';
+import { roleOf, type Role } from './role.ts';
 import type { Standing } from './standing.ts';
 
-export interface Inquiry extends Omit<StepFiles, 'otherSteps'> {
-  readonly uses: FileUses;
-  readonly otherSteps: readonly FileUses[];
-  /** The failing checks, each with the objects that it concerns. */
-  readonly failing: ReadonlyMap<Failed, readonly Subject[]>;
-  /** Of every object in every candidate. */
-  readonly standings: readonly Standing[];
+type Reach = (standing: Standing, inquiry: Inquiry) => boolean;
+
+function isPending(standing: Standing): boolean {
+  const { file, live, appliedIn, isDelivered } = standing;
+  // Finding the flag can be the exercise, and a check's own advice tells of an object that is only in another namespace.
+  const isOnlyMisplaced = !live && appliedIn !== undefined && !file.sending?.isDeclared;
+  return !agrees(standing) && !isDelivered && !isOnlyMisplaced;
 }
 
-const defines = ({ definition, namespace }: Standing, subject: Subject | undefined): boolean =>
-  subject !== undefined && isSubject(definition.object, subject, namespace ?? '');
+/** A failing check cannot pass without this very object, and the cluster lacks it. */
+const isMissed: Reach = (standing, { failing }) =>
+  !standing.live && [...failing.keys()].some(([check]) => defines(standing, subjectOf(check)));
 
-const agrees = ({ live, unsent }: Standing): boolean => live !== undefined && unsent.length === 0;
+/** An export may be the backup of an object that was then deleted on purpose. */
+const isWanted: Reach = (standing, inquiry) => !!standing.live || !isExport(standing) || isMissed(standing, inquiry);
 
-/** It was saved from `kubectl get`. */
-const isExport = ({ definition }: Standing): boolean => definition.object.metadata.uid !== undefined;
+const isConcerned: Reach = (standing, inquiry) =>
+  isWanted(standing, inquiry) && checkOf(standing, inquiry) !== undefined;
 
-/** The first failing check that the object concerns. */
-export const checkOf = (standing: Standing, { failing }: Inquiry): Failed | undefined =>
-  [...failing].find(([, subjects]) => subjects.some((subject) => defines(standing, subject)))?.[0];
+/** The solution applies no other file first whose objects are missing. The order can matter, as for a PriorityClass. */
+const isDue: Reach = ({ file: { sending } }, { uses: { sendings }, standings }) => {
+  const before = sending ? sendings.slice(0, sendings.indexOf(sending)) : [];
+  return !standings.some(({ file, live }) => !live && file.isOwn && before.includes(file.sending!));
+};
+
+const wasMadeWithoutFile = ({ live }: Standing): boolean => live !== undefined && !lastApplied(live);
+
+const REACH: Readonly<Record<Role, Reach>> = {
+  attempt: isWanted,
+  edited: isConcerned,
+  given: (one, inquiry) => isConcerned(one, inquiry) && isDue(one, inquiry) && !wasMadeWithoutFile(one),
+  nearby: isMissed,
+  foreign: () => false,
+};
+
+/** The file stands for this object in the step, whether or not it is in effect. */
+export const standsFor: Reach = (standing, inquiry) =>
+  speaksForObject(standing, inquiry) && REACH[roleOf(standing.file, inquiry)](standing, inquiry);
+
+export const isReason: Reach = (standing, inquiry) => isPending(standing) && standsFor(standing, inquiry);
 
 /** Of equal files, the one for the earlier check is named first, since later checks often depend on it. */
 export function inOrderOfNaming(files: readonly Candidate[], inquiry: Inquiry): Candidate[] {
@@ -45,76 +65,4 @@ export function inOrderOfNaming(files: readonly Candidate[], inquiry: Inquiry): 
       placeOf(one) - placeOf(other) ||
       byLikelihood(one, other),
   );
-}
-
-/** Whether applying the file could be the learner's job in this step at all. */
-export function mayBeNamed(file: Candidate, inquiry: Inquiry): boolean {
-  const { uses, otherSteps, standings, faulted } = inquiry;
-  const isAmong = (paths: readonly string[]): boolean => paths.some((path) => isWithin(file.path, path));
-  const undoesFault = ({ definition, resource, namespace, live, overwritten }: Standing): boolean =>
-    faulted.includes([resource, namespace, definition.object.metadata.name].join('/')) &&
-    (!live || overwritten.length > 0);
-  if (file.isInput || standings.some((one) => one.file === file && undoesFault(one))) return false;
-  if (file.sending) return file.isEdited || !inquiry.hidesFault;
-  // It is for another command, such as a pipeline, a deletion or a copy to a node.
-  if (isAmong(uses.mentioned) && !isAmong(uses.checked)) return false;
-  if (uses.releasesOtherwise || otherSteps.some(({ pushes }) => pushes)) return false;
-  if (file.isEdited) return true;
-  // A subfolder that no step applies holds examples or backups.
-  const isLoose = posix.dirname(file.path) === '.' && !otherSteps.some(({ mentioned }) => isAmong(mentioned));
-  return isLoose && !inquiry.hasFault && !inquiry.hidesFault && !isAmong(uses.checked);
-}
-
-/** Of several files for one object, only one speaks for it. */
-function isSuperseded(standing: Standing, { standings }: Inquiry): boolean {
-  const { file, definition, namespace } = standing;
-  if (file.isOwn && file.isEdited) return false;
-  const isCopyOf = (one: Standing): boolean => isDeepStrictEqual(one.definition.object, definition.object);
-  const rivals = standings
-    .filter((one) => one.file !== file && !file.reading.uses?.includes(one.file.path))
-    // With an apiVersion that is not served, an object has no namespace.
-    .filter((one) => one.namespace === namespace || !standing.resource || (!file.sending && isCopyOf(one)))
-    .filter((one) => keyOf(one.definition.object) === keyOf(definition.object))
-    // An export agrees with the cluster without having been applied.
-    .filter((one) => !(isExport(one) && agrees(one)));
-  return rivals.some((rival) => {
-    // Copying a file is no edit.
-    if (file.isEdited && !file.sending && !rival.file.isEdited && isCopyOf(rival)) return true;
-    const order = byLikelihood(rival.file, file);
-    // kubectl applies a folder in the order of the names.
-    const overwrites = file.sending !== undefined && rival.file.sending === file.sending && rival.file.path > file.path;
-    return order < 0 || (agrees(rival) && (order === 0 || overwrites || !file.isEdited));
-  });
-}
-
-/** The step's own file has an object of this kind that no check is about. That is the attempt, perhaps with a wrong name. */
-function isBesideAttempt({ file, definition }: Standing, inquiry: Inquiry): boolean {
-  const isAttempt = (one: Standing): boolean =>
-    one.file.isOwn && one.file.isEdited && one.definition.object.kind === definition.object.kind;
-  return !file.sending && inquiry.standings.some((one) => isAttempt(one) && !checkOf(one, inquiry));
-}
-
-/** The solution first applies another file, whose objects are still missing. The order can matter, as for a PriorityClass. */
-function comesLater({ sending }: Candidate, { uses: { sendings }, standings }: Inquiry): boolean {
-  const before = sending ? sendings.slice(0, sendings.indexOf(sending)) : [];
-  return standings.some(({ file, live }) => !live && file.isOwn && before.includes(file.sending!));
-}
-
-/** Whether the object is a reason to name its file: it is not applied, and a failing check or the step is about it. */
-export function isReason(standing: Standing, inquiry: Inquiry): boolean {
-  const { file, live, appliedIn } = standing;
-  if (agrees(standing) || standing.isDelivered) return false;
-  // Finding the flag can be the exercise, and a check's own advice tells of an object that is only in another namespace.
-  if (!live && appliedIn && !file.sending?.isDeclared) return false;
-  if (isSuperseded(standing, inquiry) || (!file.isEdited && comesLater(file, inquiry))) return false;
-  if (isBesideAttempt(standing, inquiry)) return false;
-  if (!live && [...inquiry.failing.keys()].some(([check]) => defines(standing, subjectOf(check)))) return true;
-  // It may be the backup of an object that was then deleted on purpose.
-  if (!live && isExport(standing)) return false;
-  // A file that is only to be written, or that lies untouched beside the step, counts only for a missing object.
-  const isOnlyWritten = inquiry.uses.checked.some((path) => isWithin(file.path, path));
-  if (!file.sending && (isOnlyWritten || !file.isEdited)) return false;
-  // An untouched file is no news for an object that was made in another way.
-  if (!file.isEdited && live && !lastApplied(live)) return false;
-  return (file.isOwn && file.isEdited) || checkOf(standing, inquiry) !== undefined;
 }

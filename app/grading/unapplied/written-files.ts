@@ -6,6 +6,7 @@ import type { CheckContext } from '../checks/check.ts';
 import { readLearnerFiles } from '../learner-files.ts';
 import { readPlainFiles, type Reading } from '../manifests/read-manifests.ts';
 import { remembered } from '../manifests/remembered.ts';
+import { repeatedField } from './repeated-field.ts';
 
 export interface WrittenFile {
   readonly path: string;
@@ -25,7 +26,9 @@ const DIGEST_LENGTH = 10;
 function digestOf(path: string, text: string, context: CheckContext): string {
   return remembered(context, `digest ${path}`, text, () => {
     const { definitions, incomplete = [] } = readPlainFiles([[path, text]], context);
-    const content = definitions.length > 0 && incomplete.length === 0 ? definitions.map(({ object }) => object) : text;
+    // The objects do not show the value that a repeated field has lost.
+    const isWhole = definitions.length > 0 && incomplete.length === 0 && !repeatedField(text);
+    const content = isWhole ? definitions.map(({ object }) => object) : text;
     return createHash('sha256')
       .update(JSON.stringify([path, content]))
       .digest('base64url')

@@ -38,9 +38,9 @@ test('a wrong attempt is told what it changed, and nothing that would give the f
   const told = (change: Partial<CheckView>, hasTried = true) => remarksOn([{ ...start, ...change }], [start], hasTried);
   expect(told({})).toEqual([{ finding: 'Not met: It runs.' }]);
   expect(told({ seen: 'Its new Pod has the fault.' })).toEqual([{ finding: 'Not met: It runs.' }]);
-  expect(told({ observed: '<b>' })).toEqual([{ finding: 'Not met: It runs. <br>Found: &#60;b&#62;' }]);
+  expect(told({ observed: '<b>' })).toEqual([{ finding: '<p>Not met: It runs.</p>\n<p>Found: &#60;b&#62;</p>' }]);
   expect(told({ observed: '81', seen: 'It has port 81.' })).toEqual([
-    { finding: 'Not met: It runs. <br>It has port 81.' },
+    { finding: '<p>Not met: It runs.</p>\n<p>It has port 81.</p>' },
   ]);
   expect(told({ finding: 'That is a Pod.', isFindingNew: true }, false)).toEqual([{ finding: 'That is a Pod.' }]);
 });

@@ -1,4 +1,5 @@
 import type { CheckView, Feedback } from '../../contracts/lab/index.ts';
+import { paragraphsHtml } from '../../shared/feedback.ts';
 
 const MAX_FOUND_LENGTH = 200;
 
@@ -15,16 +16,17 @@ export function remarksOn(checks: readonly CheckView[], atStart: readonly CheckV
   );
 
   function remarkOn(check: CheckView): Feedback | undefined {
-    const { role, name, finding, isFindingNew, seen, observed, tip } = check;
+    const { role, name, finding, details, isFindingNew, seen, observed, tip } = check;
     // What was found from the start may be the fault to find.
     const hasChanged = (part: 'finding' | 'seen' | 'observed'): boolean =>
       check[part] !== undefined && check[part] !== before(check)?.[part];
     if (role === 'constraint') return { finding: finding ?? `No longer true: ${name}.` };
-    if (isFindingNew || ((hasTried || isUnderway) && hasChanged('finding'))) return { finding };
+    if (isFindingNew || ((hasTried || isUnderway) && hasChanged('finding')))
+      return { finding, ...(details && { details }) };
     if (!isUnderway && !hasTried) return undefined;
     const found = hasChanged('seen') ? seen : `Found: ${quoted(observed ?? '')}`;
     return {
-      finding: hasTried && hasChanged('observed') ? `Not met: ${name}. <br>${found}` : `Not met: ${name}.`,
+      finding: paragraphsHtml([`Not met: ${name}.`, hasTried && hasChanged('observed') && found]),
       ...(isUnderway && tip && { tip }),
     };
   }

@@ -85,7 +85,7 @@ function subjectOf({ session: { chapter, task, challenge }, rep, step: wanted }:
 }
 
 function checkLine({ state, name, ...feedback }: CheckView): string {
-  const told = feedbackHtml(feedback);
+  const told = [feedbackHtml(feedback), feedback.details].filter(Boolean).join(' ');
   return plainText(`[${state}] ${name}${told ? `: ${told}` : ''}`);
 }
 

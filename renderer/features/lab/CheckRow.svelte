@@ -46,8 +46,12 @@
   <div>
     <Html inline html={check.name} />
     {#if check.progress}<p>{check.progress}</p>
-    {:else if showsReason}<CheckFeedback finding={check.finding} tip={check.tip} {link} />
-    {:else if check.isFindingNew || check.state === 'passing'}<CheckFeedback finding={check.finding} {link} />{/if}
+    {:else if showsReason}<CheckFeedback finding={check.finding} details={check.details} tip={check.tip} {link} />
+    {:else if check.isFindingNew || check.state === 'passing'}<CheckFeedback
+        finding={check.finding}
+        details={check.details}
+        {link}
+      />{/if}
     {#if check.needsReset}<p><Button onclick={() => lab.host.onreset(step)}>Try this step again</Button></p>{/if}
   </div>
 </li>

@@ -37,7 +37,7 @@
         <Html inline html={check.name} />
         {#if check.state === 'unknown'}<p>Not checked: {check.observed}.</p>
         {:else}
-          <CheckFeedback finding={check.finding} tip={check.tip}>
+          <CheckFeedback finding={check.finding} details={check.details} tip={check.tip}>
             {#if check.state === 'failing' && check.observed}
               <dl>
                 {#if check.expected}<dt>Expected</dt>

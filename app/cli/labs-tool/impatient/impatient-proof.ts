@@ -19,7 +19,7 @@ async function finish(step: Step, bench: Bench): Promise<void> {
 
 async function* pressCheckNow(step: Step, clutter: readonly ClutterFile[], bench: Bench): AsyncIterable<string> {
   await amidClutter(bench.files, clutter, () => bench.run.check());
-  const told = bench.stepView(step.id).checks.map(({ finding = '' }) => finding);
+  const told = bench.stepView(step.id).checks.map(({ finding = '', details = '' }) => finding + details);
   for (const finding of told.filter((text) => clutter.some(({ name }) => text.includes(name))))
     yield `step ${step.id} names a scratch file or a copy: ${finding}`;
 }

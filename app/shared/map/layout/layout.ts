@@ -76,7 +76,10 @@ export function layOut(
     width: width >= WIDE_LANE_FROM ? Math.round(clamp(width * 0.084, 76, 110)) : 60,
   };
   // On a laptop it holds a load balancer's address.
-  const outsideWidth = isWide && !isPlaneLarge ? Math.round(clamp(width * 0.1035, 80, 110)) : 56;
+  const hasWideOutside = isWide && !isPlaneLarge;
+  const outsideWidth = hasWideOutside ? Math.round(clamp(width * 0.1035, 80, 110)) : 61;
+  // In the narrow column, a label takes the whole width, and would touch the window's edge.
+  const outerMargin = hasWideOutside ? 1 : 6;
   const area = { ...rows, x: right(lane), width: width - outsideWidth - right(lane) };
 
   const { host, onLeft, onRight } = sidesOf(contents.nodes);
@@ -129,7 +132,7 @@ export function layOut(
     ...plane,
     host: isReplicated ? undefined : host,
     lane,
-    outside: { ...area, x: right(area), width: outsideWidth - 1 },
+    outside: { ...area, x: right(area), width: outsideWidth - outerMargin },
     nodes,
     grid,
     pods: new Map([...seated, ...queued]),

@@ -171,6 +171,7 @@ export class RequestHandler {
     if (request.query['dryRun']) detail['dryRun'] = true;
     const labelSelector = request.part === 'you' && request.query['labelSelector'];
     if (labelSelector) detail['selection'] = { labelSelector, resource: info.resource, namespace: info.namespace };
+    if (request.part === 'you' && detail['read'] && info.namespace) detail['namespace'] = info.namespace;
     if (isLease) detail['lease'] = true;
     if (!info.isResource) detail['discovery'] = true;
     return this.#trace.record({

@@ -79,6 +79,7 @@ function captionOf(station: Station, flow: Flow, { input }: Sheet): Caption {
     return {
       wordings: sent > 0 && byPod[title] ? [counted(byPod[title], 'request'), `${byPod[title]} req.`] : [],
       tone: 'muted',
+      isBrief: true,
     };
   const tone = health === 'failed' ? 'bad' : health === 'waiting' || station.isLeftOut ? 'pending' : 'muted';
   if (role !== 'rules' || health !== 'none') return { wordings: [detail], tone };
