@@ -43,6 +43,11 @@
   .finding :global(p:last-child) {
     display: inline;
   }
+  /* Names look the same in one paragraph and in several. */
+  .finding :global(p > code:not([data-command])) {
+    padding: 0;
+    background: none;
+  }
   .details {
     font-size: var(--size-2);
   }

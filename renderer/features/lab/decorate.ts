@@ -13,7 +13,14 @@ function span(className: string, text: string): HTMLElement {
 }
 
 /** A long word may have to break. A short one stays inline, so that it keeps its brackets and punctuation. */
-const wordOf = (text: string): HTMLElement => span(text.length > SHORT_WORD ? 'word' : 'short-word', text);
+function wordOf(text: string): HTMLElement {
+  if (text.length <= SHORT_WORD) return span('short-word', text);
+  const word = span('word', '');
+  // A field's path breaks between its fields.
+  for (const [index, field] of text.split(/(?<=[a-z\]]\.)(?=[a-z])/).entries())
+    word.append(...(index > 0 ? [document.createElement('wbr')] : []), field);
+  return word;
+}
 
 function pieceOf(text: string, place: number): string | HTMLElement {
   if (place % 2 === 0) return text;
