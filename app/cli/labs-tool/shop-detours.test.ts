@@ -38,7 +38,7 @@ describe('the shop after a detour', { timeout: 120_000 }, () => {
     await bench.play(['kubectl delete -f deploy', APPLY]);
     expect(await completes('rebuild')).toBe(false);
     expect(checkOf('rebuild', 'complete').seen).toMatch(
-      /step “Open the shop”.*serves the catalogue to the internet.*503/,
+      /step “Open the shop”.*serves the catalogue to the internet.*503/s,
     );
 
     await bench.play([{ edit: 'deploy/route.yaml', replace: 'number: 8080', with: 'number: 80' }, APPLY]);
