@@ -38,7 +38,15 @@ interface NodeParts extends ClusterKeys {
 export function buildNodes(
   sim: Pick<
     SimCluster,
-    'machines' | 'etcd' | 'controlPlane' | 'clock' | 'trace' | 'network' | 'presentNodes' | 'earlierRelease'
+    | 'machines'
+    | 'etcd'
+    | 'controlPlane'
+    | 'clock'
+    | 'trace'
+    | 'network'
+    | 'presentNodes'
+    | 'earlierRelease'
+    | 'stoodStillMs'
   >,
   parts: NodeParts,
 ): readonly SimNode[] {
@@ -57,6 +65,7 @@ export function buildNodes(
       authority: certificates.authority,
       hasNewKeys: parts.hasNewKeys,
       earlierRelease: sim.earlierRelease,
+      stoodStillMs: sim.stoodStillMs,
       peers: () => sim.presentNodes,
       subnet,
       clock,

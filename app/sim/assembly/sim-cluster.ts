@@ -16,6 +16,7 @@ import { SharedVolumes } from '../container-runtime/records/shared-volumes.ts';
 import { clusterKeys, KEYS, type ClusterKeys } from '../durability/cluster-keys.ts';
 import { CommandRevisions } from '../durability/command-revisions.ts';
 import { RECOVERED } from '../durability/image.ts';
+import { noteStandingStill } from '../durability/stood-still.ts';
 import { STOPPED, type Stopped } from '../durability/stopped-parts.ts';
 import { Timeline } from '../durability/timeline.ts';
 import { logWrite } from '../durability/write-log.ts';
@@ -126,6 +127,8 @@ export class SimCluster {
   readonly commands: CommandRevisions;
   /** Absent unless an earlier release saved this cluster. */
   readonly earlierRelease: EarlierRelease | undefined;
+  /** For how long its clock has gone on while it was closed. */
+  readonly stoodStillMs: number;
   /** It was there before this process was. */
   readonly #isResumed: boolean;
   /** Parts whose containers ended. */
@@ -144,7 +147,9 @@ export class SimCluster {
     { certificates, tokenKey, hasNewKeys }: ClusterKeys & { readonly hasNewKeys: boolean },
     timeline: Timeline,
     traceAfter: number,
+    stoodStillMs: number,
   ) {
+    this.stoodStillMs = stoodStillMs;
     this.certificates = certificates;
     this.timeline = timeline;
     this.shape = shapeOf(timeline, options);
@@ -339,10 +344,11 @@ export class SimCluster {
     const timeline = wanted.timeline ?? new Timeline({ startAt: wanted.startAt });
     const options = { ...wanted, zones: undefined, controlPlanes: undefined, ...shapeOf(timeline, wanted) };
     const begunAt = options.outsideClock?.now() ?? 0;
+    const stoodStillMs = noteStandingStill(timeline, options.startAt);
     const knownKeys = timeline.get<ClusterKeys>(KEYS);
     const keys = await clusterKeys(timeline, options.startAt, certificates);
     const hasNewKeys = keys !== knownKeys || keys.isRenewalDue === true;
-    const cluster = new SimCluster(options, { ...keys, hasNewKeys }, timeline, traceAfter);
+    const cluster = new SimCluster(options, { ...keys, hasNewKeys }, timeline, traceAfter, stoodStillMs);
     await cluster.#start(options, keys);
     if (options.paused) return cluster;
     await cluster.clock.settle();

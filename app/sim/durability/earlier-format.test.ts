@@ -89,7 +89,7 @@ it('keeps the databases of format 3 usable, says so once, and still knows their 
   expect(await visit(folder, (timeline) => timeline.goBackTo(timeline.first.seq))).toMatchObject({ answers });
 }, 60_000);
 
-it.each([4, 5, FORMAT])('opens the sample of format %i, which gets no old rule', async (format) => {
+it.each([4, 5, 6, FORMAT])('opens the sample of format %i, which gets no old rule', async (format) => {
   const { folder } = unpack(format);
   expect(await visit(folder)).toEqual({ answers: [`18\nformat ${format}\n`, `format ${format}\n`], notices: [] });
 });
@@ -102,6 +102,17 @@ it("opens the memory of format 6's Redis", async () => {
   const redis = 'redis-cli get kept; redis-cli lrange list 0 -1; redis-cli hget hash a';
   const answers = await query(cluster, { redis }).finally(() => cluster.close());
   expect(answers).toEqual(['format 6\na\nb\n1\n']);
+});
+
+it("lets format 7's script go on, to the end that it had when it was never interrupted", async () => {
+  const { image } = readImage(unpack(7).file);
+  const timeline = new Timeline({ startAt: 0, past: { base: image, entries: [] } });
+  const cluster = await SimCluster.create({ workers: 1, seed: 1, speed: 1, paused: true, timeline, startAt: image.at });
+  await cluster.clock.advance(40_000);
+  const answers = await query(cluster, { script: "cat /out/* | paste -sd ','" }).finally(() => cluster.close());
+  expect(answers).toEqual([
+    'a before,a after,b before,b after,case early late,a,b,one,two,three,bye,gone,side before,side after,one,two,three,child,kept\n',
+  ]);
 });
 
 it('keeps the origin of a snapshot that is saved again, also for own images, until the cluster is reset', async () => {

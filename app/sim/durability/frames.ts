@@ -51,7 +51,7 @@ export interface Label {
 }
 
 /** All formats have the same frames. A higher one marks states that earlier versions would misread. */
-export const FORMAT = 6;
+export const FORMAT = 7;
 
 export const isReadable = ({ format }: Begin): boolean => format >= 1 && format <= FORMAT;
 

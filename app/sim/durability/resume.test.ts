@@ -146,7 +146,7 @@ describe('a cluster whose machines were switched off', () => {
     const second = await SimCluster.create({ ...options, timeline, startAt: first.clock.now() });
     await second.whenReady();
     await second.clock.advance(25_000);
-    expect(await run(second, 'cat page copy starts gone ticks')).toBe('edited\nedited\nstart\na\nb\ntick\ntick\n');
+    expect(await run(second, 'cat page copy starts gone ticks')).toBe('edited\nedited\nstart\ntick\ntick\n');
     await second.close();
   }, 120_000);
 });

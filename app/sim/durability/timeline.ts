@@ -105,14 +105,14 @@ export class Timeline implements DiskTimeline {
   /** A transaction of etcd. @param mark what somebody did, if it came of that */
   record({ revision, changes, isRestore }: WatchBatch, mark?: string): void {
     // An empty revision is made for the unsaved files, so they belong to it.
-    if (changes.length > 0 || isRestore) this.saveFiles();
+    const positions = changes.length > 0 || isRestore ? this.#saveBeforeEntry() : [];
     this.#revision = revision;
     this.#markedRevision = mark === undefined ? undefined : revision;
-    this.#append(
-      // A key written with etcdctl must not replace the simulator's own records.
-      changes.filter(({ key }) => !key.startsWith(HARDWARE)).map(({ key, current }): Step => [key, current]),
-      { mark },
-    );
+    // A key written with etcdctl must not replace the simulator's own records.
+    const steps = changes
+      .filter(({ key }) => !key.startsWith(HARDWARE))
+      .map(({ key, current }): Step => [key, current]);
+    this.#append(positions.length > 0 ? [...steps, ...positions] : steps, { mark });
   }
 
   put(key: string, record: object): void {
@@ -134,9 +134,17 @@ export class Timeline implements DiskTimeline {
 
   /** Stores all that has changed in files since the last entry, as one entry. A disk that fails is left for {@link whenSafe}. */
   saveFiles(): void {
-    if (this.#unsaved.size === 0 || this.#fileSteps) return;
+    const positions = this.#saveBeforeEntry();
+    if (positions.length > 0) this.#append(positions);
+  }
+
+  /** @returns the steps for the next entry, if only the positions of processes have changed */
+  #saveBeforeEntry(): readonly Step[] {
+    if (this.#unsaved.size === 0 || this.#fileSteps) return [];
     const steps = (this.#fileSteps = new Map<string, Item | undefined>());
+    let needsEntry = false;
     for (const unsaved of this.#unsaved) {
+      const stepsBefore = steps.size;
       try {
         unsaved.save();
         this.#failed.delete(unsaved);
@@ -144,12 +152,15 @@ export class Timeline implements DiskTimeline {
         if (!this.#failed.has(unsaved)) logDefect(error);
         this.#failed.set(unsaved, error);
       }
+      needsEntry ||= unsaved.kind !== 'position' && steps.size > stepsBefore;
     }
     const command = this.#unsavedCommand;
     this.#unsaved.clear();
     this.#unsavedCommand = undefined;
     this.#fileSteps = undefined;
-    if (steps.size > 0) this.#append([...steps], command && { command });
+    if (!needsEntry) return [...steps];
+    this.#append([...steps], command && { command });
+    return [];
   }
 
   /** Resolves when all entries and files will be found again. Rejects while nothing can be saved. */
@@ -251,8 +262,7 @@ export class Timeline implements DiskTimeline {
 
   #change(key: string, item: Item | undefined): void {
     if (this.#fileSteps) return void this.#fileSteps.set(key, item);
-    this.saveFiles();
-    this.#append([[key, item]]);
+    this.#append([[key, item], ...this.#saveBeforeEntry()]);
   }
 
   #append(steps: readonly Step[], marks?: Pick<Entry, 'mark' | 'command'>): void {

@@ -5,13 +5,14 @@ import { image } from './image.ts';
 /** Starts, complains about a missing setting, and fails, unless the setting is there. */
 async function crasher(process: Process): Promise<number> {
   process.print('crash: starting\n');
-  await process.sleep(1_000);
+  if (!process.progress.state()) await process.sleep(process.progress.restOf(1_000));
   const setting = process.env['CRASH_UNLESS'] ?? 'DATABASE_URL';
   if (process.env[setting] === undefined) {
     process.error(`crash: fatal: environment variable ${setting} is not set\n`);
     return 1;
   }
   process.print('crash: ready\n');
+  process.progress.save('ready');
   process.onSignal('SIGTERM', () => process.end(0));
   await process.exited;
   return 0;

@@ -67,7 +67,8 @@ const warning = ({ world }: Process): string =>
 async function serve(process: Process): Promise<number> {
   const { world } = process;
   const file = flagValue(process.argv, '-f') ?? HTTPD_CONF;
-  const settings = readHttpdSettings(world.files, file);
+  const settings =
+    process.progress.state<ReturnType<typeof readHttpdSettings>>() ?? readHttpdSettings(world.files, file);
   if (!settings)
     return (process.error(`httpd: Could not open configuration file ${file}: No such file or directory\n`), 1);
   for (const name of settings.ignored) {
@@ -79,7 +80,8 @@ async function serve(process: Process): Promise<number> {
   if (!settings.hasServerName) process.error(warning(process).repeat(2));
   if (settings.ports.length === 0)
     return (process.error('no listening sockets available, shutting down\nAH00015: Unable to open logs\n'), 1);
-  if (!writesPidFile(process, 'httpd', settings.pidFile)) return 1;
+  if (!process.progress.state() && !writesPidFile(process, 'httpd', settings.pidFile)) return 1;
+  process.progress.save(settings);
   const accept = (connection: Connection): void =>
     void serveHttp(
       connection,

@@ -62,6 +62,9 @@ export const ENTRYPOINT_SCRIPTS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(Object.keys(OWN).map((name) => [`${FOLDER}/${name}`, OWN_TEXT])),
 };
 
+/** How many scripts have run, until the server starts. */
+type StartUp = number | 'serving';
+
 /** The image's entrypoint: scripts first, then what it was given. `site`: the server that the image comes with. models docker-nginx: docker-entrypoint.sh */
 export function nginxEntrypoint(serve: Program, site: string): Program {
   return async (process) => {
@@ -69,20 +72,28 @@ export function nginxEntrypoint(serve: Program, site: string): Program {
     if (command[0] !== 'nginx' && command[0] !== 'nginx-debug') return process.become(command, process);
     const say = (text: string): void =>
       process.env['NGINX_ENTRYPOINT_QUIET_LOGS'] ? undefined : process.print(`${text}\n`);
+    const { progress } = process;
+    const startServer = (): Promise<number> | number => {
+      progress.save('serving' satisfies StartUp);
+      process.argv = ['nginx:', 'master', 'process', ...command];
+      return serve(process);
+    };
+    const done = progress.state<StartUp>() ?? 0;
+    if (done === 'serving') return startServer();
     const found = filesBelow(process, FOLDER);
     if (found.length === 0) say(`/docker-entrypoint.sh: No files found in ${FOLDER}/, skipping configuration`);
     else {
       say(`/docker-entrypoint.sh: ${FOLDER}/ is not empty, will attempt to perform configuration`);
       say(`/docker-entrypoint.sh: Looking for shell scripts in ${FOLDER}/`);
-      for (const path of found) {
+      for (const [index, path] of found.entries()) {
+        if (index < done) continue;
+        progress.save(index satisfies StartUp);
         const status = await runScript(process, path, say, site);
         if (status !== 0) return status;
       }
       say('/docker-entrypoint.sh: Configuration complete; ready for start up');
     }
-    if (!findsServer(process, '/docker-entrypoint.sh', 'nginx')) return 127;
-    process.argv = ['nginx:', 'master', 'process', ...command];
-    return serve(process);
+    return findsServer(process, '/docker-entrypoint.sh', 'nginx') ? startServer() : 127;
   };
 }
 

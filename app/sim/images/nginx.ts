@@ -203,8 +203,8 @@ function readLoaded(process: Process, servers: readonly Server[]): Loaded {
 
 function resumed(process: Process, { configuration }: Loaded): Server[] {
   try {
-    // Only for the record of the files that the app has opened, which begins again.
-    checkConfiguration(configurationOf(process), process.world.files);
+    // Only for the record of the files that the app has opened, which earlier releases did not store.
+    if (!process.progress.isResumed) checkConfiguration(configurationOf(process), process.world.files);
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;
   }
@@ -450,7 +450,7 @@ async function nginxServer(process: Process): Promise<number> {
   // The memory has one owner at a time.
   if (fork) await fork.parent.exited;
   const kept = keptValue(process, `nginx:${configurationFile(process)}`, fork?.earlier);
-  if (kept.value?.isDaemon && !fork) return daemonize(process, kept.value);
+  if (kept.value?.isDaemon && !fork && !process.progress.isResumed) return daemonize(process, kept.value);
   const servers = kept.value ? resumed(process, kept.value) : loaded(process, 'nginx: ');
   if (!servers) return 1;
   const read = kept.value ?? readLoaded(process, servers);
@@ -465,14 +465,15 @@ async function nginxServer(process: Process): Promise<number> {
       'warn',
       `the "user" directive makes sense only if the master process runs with super-user privileges, ignored in ${user.file}:${user.line}`,
     );
-  const noPaths = prepareFiles(process, configuration, workerUserOf(configuration));
+  const hasItsFiles = process.progress.isResumed && kept.value !== undefined;
+  const noPaths = hasItsFiles ? undefined : prepareFiles(process, configuration, workerUserOf(configuration));
   if (noPaths !== undefined) return (complain(process, 'emerg', noPaths), 1);
   const workers = new Workers(process);
   const listeners = new Listeners(process, servers, () => workers.areRunning);
   process.settle(3.4, 0.02);
   if (!(await bind(process, listeners, servers, read))) return 1;
   if (fork || !kept.value) kept.value = read;
-  const noPidFile = writePidFile(process, pidFileOf(configuration));
+  const noPidFile = hasItsFiles ? undefined : writePidFile(process, pidFileOf(configuration));
   if (noPidFile !== undefined) {
     complain(process, 'emerg', noPidFile);
     listeners.close();

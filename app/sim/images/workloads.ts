@@ -23,7 +23,8 @@ async function stress(process: Process): Promise<number> {
   }
   process.print(`stress: info: [${process.pid}] dispatching hogs: ${cpus} cpu, ${io} io, ${vms} vm, 0 hdd\n`);
   if (vms > 0) process.hold(1_000_000 + vms * bytes);
-  const until = timeout === undefined ? Infinity : process.world.clock.now() + durationOf(timeout) * 1000;
+  const until =
+    timeout === undefined ? Infinity : process.world.clock.now() + process.progress.restOf(durationOf(timeout) * 1000);
   const hogs = Math.max(cpus, vms);
   while (process.world.clock.now() < until) {
     const waiting = process.compute(100 * Math.max(1, hogs));
@@ -69,9 +70,11 @@ async function vishStress(process: Process): Promise<number> {
   const pauseMs = /ms$/.test(pause) ? Number.parseFloat(pause) : durationOf(pause) * 1000;
   // Small chunks are taken together, a tenth of a second's worth at a time.
   const together = Math.max(1, Math.floor(100 / Math.max(pauseMs, 0.1)));
-  for (let held = chunk * together; held - chunk * together < wanted; held += chunk * together) {
+  const heldBefore = process.progress.state<number>();
+  for (let held = heldBefore ?? chunk * together; held - chunk * together < wanted; held += chunk * together) {
+    process.progress.save(held);
     process.hold(7_000_000 + Math.min(held, wanted));
-    await process.sleep(pauseMs * together);
+    if (held !== heldBefore) await process.sleep(pauseMs * together);
   }
   log(29, `Allocated ${JSON.stringify(total)} memory`);
   while (cpus > 0) await (process.compute(100 * cpus) ?? process.sleep(100));
@@ -90,10 +93,12 @@ export const vishStressImage = image({
 async function leak(process: Process): Promise<number> {
   const step = Number(process.env['LEAK_MIB'] ?? 5);
   process.onSignal('SIGTERM', () => process.end(0));
-  for (let held = step; ; held += step) {
+  for (let held = process.progress.state<number>() ?? step; ; held += step) {
+    process.progress.save(held);
     process.print(`leak: holding ${held} MiB\n`);
     process.hold(held << 20);
-    await process.sleep(1_000);
+    await process.sleep(process.progress.restOf(1_000));
+    process.progress.deadline = undefined;
   }
 }
 

@@ -33,6 +33,18 @@ export class BytePipe implements ByteSource, ByteSink {
     return this.#ended || this.#abandoned;
   }
 
+  get isAbandoned(): boolean {
+    return this.#abandoned;
+  }
+
+  get unreadChunks(): readonly Uint8Array[] {
+    return this.#chunks;
+  }
+
+  get unreadBytes(): number {
+    return this.#buffered;
+  }
+
   write(chunk: Uint8Array): boolean {
     if (this.closed) return false;
     if (chunk.length > 0) this.#chunks.push(chunk);
@@ -91,6 +103,7 @@ export class BytePipe implements ByteSource, ByteSink {
       if (chunk) {
         this.#buffered -= chunk.length;
         if (this.#buffered < HIGH_WATER) this.#release();
+        this.didRead?.(chunk);
         return chunk;
       }
       if (this.closed) return undefined;
@@ -105,6 +118,8 @@ export class BytePipe implements ByteSource, ByteSink {
       this.abandon();
     }
   }
+
+  protected didRead?(chunk: Uint8Array): void;
 
   #release(): void {
     for (const resolve of this.#drained.splice(0)) resolve();

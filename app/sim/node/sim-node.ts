@@ -71,6 +71,7 @@ export interface SimNodeOptions {
   readonly authority: KeyAndCertificate;
   readonly hasNewKeys: boolean;
   readonly earlierRelease: EarlierRelease | undefined;
+  readonly stoodStillMs: number;
   /** All nodes, for ssh. */
   readonly peers: () => readonly SimNode[];
   readonly clock: Clock;
@@ -197,6 +198,7 @@ export class SimNode {
       pids,
       records,
       disks,
+      stoodStillMs: options.stoodStillMs,
       cniError: () => missingCniProgram(this.machine.files),
       hasDaemon: () => this.machine.services.find('containerd')?.process !== undefined,
     });

@@ -14,7 +14,7 @@ import { createPlayground, importedClusterFile, readPlayground } from './playgro
 import { findSample } from './samples.ts';
 
 /** It equals the cluster's `FORMAT`, so that an earlier version asks for an update and does not call the file damaged. */
-const VERSION = 6;
+const VERSION = 7;
 const MANIFEST = 'playground.json';
 const CLUSTER = 'cluster.orrery';
 const FILES = 'files/';

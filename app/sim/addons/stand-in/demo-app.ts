@@ -45,9 +45,10 @@ export class DemoApp implements CheckedApp {
   async start(): Promise<void> {
     const { isResumed, machine } = this.process.world;
     const { startMs } = this.imitation.behavior;
-    if (startMs > 0 && !isResumed) {
+    const { progress } = this.process;
+    if (startMs > 0 && (!isResumed || progress.deadline)) {
       this.process.error(`[stand-in] Starting, which takes ${startMs / 1_000} s.\n`);
-      await this.process.sleep(startMs);
+      await this.process.sleep(progress.restOf(startMs));
     }
     this.isServing = !machine.controls?.isBroken(this.pod.metadata?.annotations, this.container.name);
   }

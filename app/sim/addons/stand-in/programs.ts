@@ -65,7 +65,8 @@ export function standInPrograms(reader: ObjectReader, transport: TransportFactor
       const command = oneShotCommand(process);
       const isFinite = runsToCompletion(pod, container);
       if (command && !isFinite) return skip(process, command);
-      if (!command) writeSharedFiles(process, pod, container);
+      if (!command && !process.progress.state()) writeSharedFiles(process, pod, container);
+      process.progress.save('started');
       const account = pod.spec?.serviceAccountName ?? 'default';
       if (isFinite) return complete(process, serviceAccountClient(transport, host, account, 'stand-in'));
       if (process.parent)

@@ -16,6 +16,7 @@ import type { FileTree } from '../../linux/filesystem/file-tree.ts';
 import { FileSystem } from '../../linux/filesystem/filesystem.ts';
 import type { ContainerRecord } from '../records/node-records.ts';
 import type { SavedDisk } from '../records/saved-disk.ts';
+import type { EarlierProcesses, SavedProcessTree } from '../records/saved-processes.ts';
 import type { Machine } from '../../linux/filesystem/special.ts';
 import type { Image } from '../../images/image.ts';
 import { capabilitiesOf } from '../../linux/processes/capabilities.ts';
@@ -27,24 +28,28 @@ import {
   PidNamespace,
   SIGNAL_NUMBERS,
   type ContainerWorld,
-  type Input,
   type Output,
   type Process,
   type Signal,
 } from '../../linux/processes/process.ts';
 import type { HostedPrograms } from '../../linux/processes/hosted.ts';
 import type { ContainerMemory } from '../../linux/processes/kept-memory.ts';
-import { Terminal } from '../../linux/processes/terminal.ts';
+import { RepeatedStart } from '../../linux/processes/repeated-start.ts';
+import type { Terminal } from '../../linux/processes/terminal.ts';
 import { processEnvironment } from './process-environment.ts';
 import { AppRecord } from '../../linux/processes/app-record.ts';
 import { AppNetwork } from './app-network.ts';
 import { ContainerNetwork } from './container-network.ts';
-import { LogSink, LogStore } from './log-store.ts';
+import { LogStore } from './log-store.ts';
 import { mountHiding } from './hidden-programs.ts';
 import { imageFiles, writableLayer, type SandboxFiles } from './root-filesystem.ts';
 import { mountWhenLookedAt } from './late-mounts.ts';
 import { uncoveredDataNotice } from './anonymous-volumes.ts';
 import { reportNotSimulated } from '../../linux/processes/not-simulated.ts';
+import { captureProcesses } from './processes/capture.ts';
+import type { FirstProcess, ProcessesRecord } from './processes/process-record.ts';
+import { restoreProcesses } from './processes/restore.ts';
+import { LogStreams } from './log-streams.ts';
 import { confinementOf } from './profiles.ts';
 import { openSession } from './session.ts';
 import { imageUser, userOf, type ContainerUser } from './user.ts';
@@ -73,7 +78,9 @@ export interface ContainerOptions {
   readonly hosted?: HostedPrograms;
   /** Saves and restores its writable layer. */
   readonly savedLayer?: SavedDisk;
+  readonly savedSharedMemory?: SavedDisk;
   readonly memory?: ContainerMemory;
+  readonly savedProcesses?: SavedProcessTree;
   /** It was there before the machine was switched off. */
   readonly before?: Before;
   onExit(): void;
@@ -88,9 +95,6 @@ export interface Before {
 const ZAP_MS = 1;
 /** What even `true` takes to be loaded, to run and to be reaped: who looks right after the start sees it run. */
 const LEAST_LIFE_MS = 5;
-
-/** The input of a process that nobody feeds. */
-const NOTHING: Input & ByteSink = { read: () => Promise.resolve(undefined), write: () => false, end() {} };
 
 type Watcher = (chunk: Uint8Array, stream: 'stdout' | 'stderr') => void;
 
@@ -121,7 +125,6 @@ export class Container {
   #sessions: WeakSet<Process> | undefined;
   #hasSentRequest = false;
   #stdin: ByteSink | undefined;
-  #terminal: Terminal | undefined;
   #startedAt = 0;
   #isResumed = false;
   #finishedAt = 0;
@@ -163,6 +166,7 @@ export class Container {
       options.machine.controls?.isBroken(options.sandbox.annotations, options.config.name) ?? false;
     this.#network.onPortChange = (step) => this.record(step);
     this.#appRecord = new AppRecord(options.clock, this.files);
+    this.#appRecord.onRead = options.savedProcesses?.noteProgress;
     this.cgroup = new Cgroup({
       clock: options.clock,
       resources: options.config.resources,
@@ -171,12 +175,12 @@ export class Container {
     });
   }
 
-  /** As it was before its machine was switched off: a process begins again, in the same container. Throws as {@link start} does. */
+  /** As it was before its machine was switched off: its processes go on. Throws as {@link start} does. */
   resume({ state, startedAt, finishedAt, exitCode, reason, message, resources }: ContainerRecord): void {
     this.cgroup.resources = resources;
     if (state === 'running') {
       this.#isResumed = true;
-      this.start(startedAt);
+      this.start(startedAt, this.#options.savedProcesses?.readEarlier());
     } else if (state === 'exited') {
       [this.#startedAt, this.#finishedAt, this.#exitCode, this.#reason, this.#message, this.state] = [
         startedAt,
@@ -221,37 +225,43 @@ export class Container {
   }
 
   /** Starts the first process. Throws CommandNotFound when the image has no such program, MountFailed when a mount has no place. */
-  start(since = this.#options.clock.now()): void {
+  start(since = this.#options.clock.now(), earlier?: EarlierProcesses<ProcessesRecord>): void {
     const { config } = this;
-    const { image, clock } = this.#options;
+    const { image, clock, savedProcesses } = this.#options;
     const argv = (config.command.length > 0 ? config.command : image.entrypoint).concat(
       config.args.length > 0 ? config.args : config.command.length > 0 ? [] : image.command,
     );
-    this.#world = this.#makeWorld();
+    const repeatedStart = this.#isResumed && !earlier ? new RepeatedStart(clock) : undefined;
+    // With the clock paused, its instant can last while the learner types into an attached shell.
+    const world = (this.#world = this.#makeWorld(config.stdin ? undefined : repeatedStart));
     const volumesLeftOut = mountWhenLookedAt(this.files, this.#layer, this.#options, () => this.#world!, since);
     if (argv.length === 0) throw new CommandNotFound('');
     // A stand-in takes the place of any missing program, but no real image has one whose name is a whole command line.
     const [program = ''] = config.command;
     if (image.missingProgram && /\s/.test(program) && !this.files.exists(program)) throw new CommandNotFound(program);
-    const environment = this.#environment();
-    const streams = this.#openStreams();
-    this.record({ type: 'started' });
-    const main = spawn(
-      this.#world,
+    const tell: Watcher = (chunk, stream) => this.#watchers?.forEach((watcher) => watcher(chunk, stream));
+    const streams = new LogStreams(this.logs, config, tell, repeatedStart);
+    const { stdin, stdout, stderr, terminal } = streams;
+    const first: FirstProcess = {
       argv,
-      {
-        env: environment,
-        cwd: this.#workingDir(),
-        ...streams.process,
-        tty: config.tty,
-        byRuntime: true,
-      },
-      this.#heldBy,
-    );
+      env: this.#environment(),
+      cwd: this.#workingDir(),
+      streams: [stdin, stdout, stderr],
+    };
+    this.#stdin = streams.feed;
+    this.record({ type: 'started' });
+    if (earlier) streams.continueLines(earlier.record.unfinishedLines?.map((line) => earlier.value(line)) ?? []);
+    const main = earlier ? this.#restoreMain(earlier, first, terminal) : this.#spawnMain(first, terminal);
     this.#main = main;
-    if (image.standIn) announceStandIn(main);
-    for (const path of volumesLeftOut) main.error(`${reportNotSimulated(main, uncoveredDataNotice(path))}\n`);
-    if (this.#terminal) this.#terminal.leader = main;
+    savedProcesses?.attach((storeValue) =>
+      captureProcesses({ main, world, first, unfinishedLines: streams.unfinishedLines }, storeValue),
+    );
+    if (image.standIn) announceStandIn(main, { isInLog: earlier !== undefined });
+    for (const path of volumesLeftOut) {
+      const notice = reportNotSimulated(main, uncoveredDataNotice(path));
+      if (!earlier) main.error(`${notice}\n`);
+    }
+    if (terminal) terminal.leader = main;
     this.state = 'running';
     this.#startedAt = since;
     void main.exited.then(async (code) => {
@@ -260,6 +270,26 @@ export class Container {
       const rest = this.#startedAt + LEAST_LIFE_MS - clock.now();
       if (rest > 0) await clock.sleep(rest);
       this.#finish(code);
+    });
+  }
+
+  #spawnMain({ argv, env, cwd, streams }: FirstProcess, terminal: Terminal | undefined): Process {
+    const [stdin, stdout, stderr] = streams;
+    const options = { env, cwd, stdin, stdout, stderr, ...(terminal && { terminal }), tty: this.config.tty };
+    return spawn(this.#world!, argv, { ...options, byRuntime: true }, this.#heldBy);
+  }
+
+  #restoreMain(
+    earlier: EarlierProcesses<ProcessesRecord>,
+    first: FirstProcess,
+    terminal: Terminal | undefined,
+  ): Process {
+    return restoreProcesses(earlier, {
+      world: this.#world!,
+      worldOfExecs: () => this.#unrecordedWorld(),
+      first,
+      terminal,
+      hold: (program) => this.#heldBy?.held(program) ?? program,
     });
   }
 
@@ -273,27 +303,6 @@ export class Container {
     if (this.#processes.size === 0) return;
     await this.#options.clock.sleep(ZAP_MS);
     for (const other of [...this.#processes.values()]) other.kill('SIGKILL');
-  }
-
-  /** The first process's three streams: into the log, and to whoever is attached. */
-  #openStreams(): { process: { stdin: Input; stdout: Output; stderr: Output; terminal?: Terminal }; close(): void } {
-    const { config } = this;
-    const tell: Watcher = (chunk, stream) => this.#watchers?.forEach((watcher) => watcher(chunk, stream));
-    const stdout = new LogSink(this.logs, 'stdout', tell);
-    const stderr = config.tty ? stdout : new LogSink(this.logs, 'stderr', tell);
-    const close = (): void => {
-      stdout.end();
-      stderr.end();
-    };
-    if (config.tty) {
-      const terminal = (this.#terminal = new Terminal(stdout));
-      this.#stdin = terminal;
-      if (!config.stdin) terminal.end();
-      return { process: { stdin: terminal.input, stdout: terminal.output, stderr: terminal.output, terminal }, close };
-    }
-    const stdin = config.stdin ? new BytePipe() : NOTHING;
-    this.#stdin = stdin;
-    return { process: { stdin, stdout, stderr }, close };
   }
 
   failStart(message: string): void {
@@ -364,7 +373,7 @@ export class Container {
     tty: boolean,
   ): Process {
     try {
-      return (this.#main?.entered ?? (this.#worldOfExecs ??= this.#unrecordedWorld())).spawn(command, {
+      return (this.#main?.entered ?? this.#unrecordedWorld()).spawn(command, {
         env: withVariables(this.#environment(), tty ? { TERM: 'xterm' } : {}),
         cwd: this.#workingDir(),
         ...streams,
@@ -382,16 +391,17 @@ export class Container {
 
   /** What a probe, a hook or the learner does in the container says nothing about its app. */
   #unrecordedWorld(): ContainerWorld {
+    if (this.#worldOfExecs) return this.#worldOfExecs;
     const world: ContainerWorld = {
       ...this.#world!,
       files: this.files,
       network: this.#network,
       appRecord: undefined,
-      isRepeatingStart: undefined,
+      repeatedStart: undefined,
       spawn: (argv, options) => spawn(world, argv, options),
       find: (argv, options) => findProgram(world, argv, options),
     };
-    return world;
+    return (this.#worldOfExecs = world);
   }
 
   attach({ stdin: wantsStdin, tty }: { stdin: boolean; tty: boolean }): ProcessSession {
@@ -533,7 +543,7 @@ export class Container {
     };
   }
 
-  #makeWorld(): ContainerWorld {
+  #makeWorld(repeatedStart: RepeatedStart | undefined): ContainerWorld {
     const { clock, ids, random, image, hosted = {}, network, machine, disk } = this.#options;
     const { podName: name, podNamespace: namespace } = this.sandbox;
     const { securityContext } = this.config;
@@ -574,8 +584,8 @@ export class Container {
       cgroup: this.cgroup,
       startedAt: clock.now(),
       isResumed: this.#isResumed,
-      // With the clock paused, that instant can last while the learner types into an attached shell.
-      isRepeatingStart: this.#isResumed && !this.config.stdin ? () => clock.now() === world.startedAt : undefined,
+      repeatedStart,
+      noteProgress: this.#options.savedProcesses?.noteProgress,
       memory: this.#options.memory,
       pids: this.pids,
       processes: this.#processes,

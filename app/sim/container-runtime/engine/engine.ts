@@ -34,6 +34,7 @@ import type { ContainerRecord, NodeRecords, SandboxRecord } from '../records/nod
 import type { SavedDisks } from '../records/saved-disks.ts';
 import { SavedLog } from '../records/saved-log.ts';
 import { SavedMemory } from '../records/saved-memory.ts';
+import { SavedProcesses } from '../records/saved-processes.ts';
 import { VariableRecords } from '../records/variable-records.ts';
 import type { SharedVariables } from '../../machinery/shared-variables.ts';
 import type { HostedPrograms } from '../../linux/processes/hosted.ts';
@@ -82,6 +83,8 @@ export interface EngineOptions {
   readonly hosted: HostedPrograms;
   readonly records: NodeRecords;
   readonly disks: SavedDisks;
+  /** For how long the clock has gone on while the cluster was closed. */
+  readonly stoodStillMs?: number;
   /** All processes of the machine. */
   readonly pids?: PidNamespace;
   /** Whether containerd's process exists. It does without its CRI plugin too, which is all that this class is. */
@@ -124,6 +127,7 @@ export class Engine implements ContainerRuntime, Component {
   readonly #written = new WeakMap<Container, ContainerRecord['config']>();
   readonly #variables: VariableRecords;
   readonly #memory: SavedMemory;
+  readonly #processes: SavedProcesses;
   #savedLogs = new Map<string, SavedLog>();
   #logFiles: LogFiles;
   readonly #images: ImageStore;
@@ -136,6 +140,8 @@ export class Engine implements ContainerRuntime, Component {
     this.#options = options;
     this.#variables = new VariableRecords(options.records);
     this.#memory = new SavedMemory(options.records);
+    const { clock, stoodStillMs = 0 } = options;
+    this.#processes = new SavedProcesses(options.records, { now: () => clock.now(), stoodStillMs });
     this.#pids = options.pids ?? new PidNamespace();
     this.#logFiles = new LogFiles(options.host.host, this.#containers);
     const findPublic = imageFinder(options.machine.earlierRelease !== undefined);
@@ -276,7 +282,9 @@ export class Engine implements ContainerRuntime, Component {
     const containers = records.all<ContainerRecord>('containers').sort((a, b) => a.createdAt - b.createdAt);
     const variables = this.#variables.resume(containers.flatMap(({ config }) => config.sharedEnv ?? []));
     this.#savedLogs = SavedLog.readAll(records);
-    this.#memory.resume(new Set(containers.filter(({ state }) => state === 'running').map(({ id }) => id)));
+    const running = new Set(containers.filter(({ state }) => state === 'running').map(({ id }) => id));
+    this.#memory.resume(running);
+    this.#processes.resume(running);
     for (const record of containers) this.#resumeContainer(record, variables.get(record.config.sharedEnv ?? ''));
     for (const id of this.#savedLogs.keys()) if (!this.#containers.get(id)) this.#removeSavedLog(id);
     disks.removeUnopened();
@@ -488,7 +496,9 @@ export class Engine implements ContainerRuntime, Component {
       disk: host.disk,
       shared: sandbox.files,
       savedLayer: disks.open(`layers/${id}`),
+      savedSharedMemory: disks.open(`shared-memory/${id}`),
       memory: this.#memory.of(id),
+      savedProcesses: this.#processes.of(id),
       pids,
       onExit: () => this.#fire('stopped', container, this.#exitCauses.get(container) ?? []),
     });
@@ -761,6 +771,7 @@ export class Engine implements ContainerRuntime, Component {
     this.#logFiles.remove(container);
     this.#fire('deleted', container, call);
     this.#options.disks.remove(`layers/${id}`);
+    this.#options.disks.remove(`shared-memory/${id}`);
     this.#removeSavedLog(id);
     if (container.config.sharedEnv) this.#variables.release(container.config.sharedEnv);
   }
@@ -803,7 +814,10 @@ export class Engine implements ContainerRuntime, Component {
     const { podUid, podName, podNamespace } = container.sandbox;
     if (type === 'deleted') this.#options.records.delete(`containers/${container.id}`);
     else this.#keepContainer(container);
-    if (type === 'stopped' || type === 'deleted') this.#memory.remove(container.id);
+    if (type === 'stopped' || type === 'deleted') {
+      this.#memory.remove(container.id);
+      this.#processes.remove(container.id);
+    }
     const exit = type === 'stopped' ? container.status() : undefined;
     if (exit?.startedAt) this.log.exited(exit);
     const seq = this.#options.trace.record({

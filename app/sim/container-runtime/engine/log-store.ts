@@ -32,19 +32,13 @@ export class LogStore {
   #followers: Set<{ next: number }> | undefined;
   #closed = false;
   #waiting: Set<() => void> | undefined;
-  /** What is printed at this time was printed before. */
-  readonly #heardAt: number | undefined;
 
-  /**
-   * @param before lines of a container whose machine was switched off and on again: its processes begin again, and what they
-   * say at once they have said already.
-   */
+  /** @param before its lines from before the simulator stopped */
   constructor(clock: Clock, before?: readonly LogLine[]) {
     this.#clock = clock;
     if (!before) return;
     this.#lines.push(...before);
     for (const { bytes } of before) this.#bytes += bytes.length;
-    this.#heardAt = clock.now();
   }
 
   /** Counts lines. */
@@ -80,7 +74,6 @@ export class LogStore {
   }
 
   append(stream: LogLine['stream'], bytes: Uint8Array): void {
-    if (this.#clock.now() === this.#heardAt) return;
     this.#lines.push({ at: this.#clock.now(), stream, bytes: new Uint8Array(bytes) });
     this.#bytes += bytes.length;
     if (this.#lines.length >= MAX_LINES + ROTATION) this.#rotate();
@@ -139,6 +132,10 @@ export class LogSink implements ByteSink {
     this.#store = store;
     this.#stream = stream;
     this.#also = also;
+  }
+
+  get unfinishedLine(): Uint8Array | undefined {
+    return this.#rest;
   }
 
   write(chunk: Uint8Array): boolean {

@@ -28,6 +28,8 @@ export interface RootOptions {
   readonly machine: Machine;
   readonly disk: Disk;
   readonly shared: SandboxFiles;
+  /** Saves and restores its /dev/shm. */
+  readonly savedSharedMemory?: SavedDisk;
 }
 
 /** When the images of the catalogue were built: dates that `ls -l` shows. */
@@ -70,7 +72,7 @@ export function mountAll(
   const anonymous = machine.isBuilder ? [] : anonymousVolumes(root, all, options);
   const leftOut: string[] = [];
   const readOnlyBinds = new Map<string, BindMount>();
-  for (const mount of kernelMounts(world, kernel)) table.add(mount);
+  for (const mount of kernelMounts(world, kernel, options.savedSharedMemory)) table.add(mount);
   for (const { containerPath, source } of config.mounts.filter(({ isDevice }) => isDevice))
     makeDirectory(root, all, parentOf(containerPath)).set(baseOf(containerPath), (source as MemoryVolume).root);
   for (const bind of bindMounts(options, anonymous)) {
@@ -156,10 +158,11 @@ function bindMounts({ config, shared }: RootOptions, anonymous: readonly BindMou
 function kernelMounts(
   world: () => ContainerWorld,
   { machine, clock, config }: Pick<RootOptions, 'machine' | 'clock' | 'config'>,
+  savedSharedMemory?: SavedDisk,
 ): MountPoint[] {
   return [
     procMount(world, machine, clock),
-    ...deviceMounts(world, clock),
+    ...deviceMounts(world, clock, savedSharedMemory),
     ...sysMounts(world, clock, config.securityContext.privileged),
   ];
 }

@@ -38,7 +38,7 @@ export interface ContainerRecord extends Pick<
  *   /sim/worker-1/sandboxes/ID    at each change        /sim/worker-1/disks/…      what has changed, before
  *   /sim/worker-1/containers/ID   at each change        /sim/worker-1/logs/…       the timeline's next entry
  *   /sim/worker-1/images          at each change        /sim/worker-1/memory/…
- *   /sim/worker-1/variables/ID    once
+ *   /sim/worker-1/variables/ID    once                  /sim/worker-1/processes/…
  * ```
  */
 export class NodeRecords {

@@ -29,6 +29,9 @@ function stamp(process: Process): string {
   return `${year}-${month}-${day} ${time}+00:00`;
 }
 
+/** The init script that runs, and then the server's port. */
+type StartUp = { readonly script: string } | { readonly port: number };
+
 /** models docker-library/mysql: docker-entrypoint.sh */
 const entrypoint =
   (server: string, title: string) =>
@@ -36,6 +39,19 @@ const entrypoint =
     const command = process.argv.slice(1);
     if (command[0] !== server && !command[0]?.startsWith('-')) return process.become(command, process);
     const note = (text: string): void => process.print(`${stamp(process)} [Note] [Entrypoint]: ${text}\n`);
+    const serverArguments = command[0] === server ? command : [server, ...command];
+    const startServer = (): Promise<number> => {
+      process.argv = serverArguments;
+      return serve(process);
+    };
+    const finishSetUp = async (): Promise<number> => {
+      const status = await runScripts(process, note, variableOf(process, 'DATABASE'));
+      if (status !== 0) return status;
+      note(`${title} init process done. Ready for start up.`);
+      return startServer();
+    };
+    const earlier = process.progress.state<StartUp>();
+    if (earlier) return 'port' in earlier || !tryLock(process, DATA) ? startServer() : finishSetUp();
     note(`Entrypoint script for ${title} Server ${versionOf(process)} started.`);
     if (!findsServer(process, ENTRYPOINT, server)) return 127;
     const logged = (level: string, text: string): string => `${stamp(process)} [${level}] [Entrypoint]: ${text}`;
@@ -44,12 +60,8 @@ const entrypoint =
     if (!readFileVariables(process, prefix, { refusal: logged('ERROR', 'Both') })) return 1;
     const unprepared = prepareDirectories(process, note);
     if (unprepared) return fail(unprepared);
-    const serverArguments = command[0] === server ? command : [server, ...command];
     // The server that has the folder also sets it up.
-    if (!tryLock(process, DATA)) {
-      process.argv = serverArguments;
-      return serve(process);
-    }
+    if (!tryLock(process, DATA)) return startServer();
     const store = storeOf(process);
     const given = (name: string): string | undefined => variableOf(process, name);
     // Only in a cluster of an earlier release is the entry point still root here.
@@ -65,7 +77,8 @@ const entrypoint =
       note('Initializing database files');
       const refusal = initializeRefusal(process);
       if (refusal) return fail(`${stamp(process)} [ERROR] ${refusal}`);
-      await process.sleep(4_000);
+      await process.sleep(process.progress.restOf(4_000));
+      process.progress.deadline = undefined;
       const database = given('DATABASE');
       store.initialize([...SYSTEM_DATABASES, ...(database ? [database] : [])]);
       createSystemDatabase(process);
@@ -84,13 +97,10 @@ const entrypoint =
         if (database) note(`Giving user ${user} access to schema ${database}`);
         usersOf(process).setGrants(`${user}@%`, database ? [database] : []);
       }
-      const status = await runScripts(process, note, database);
-      if (status !== 0) return status;
-      note(`${title} init process done. Ready for start up.`);
+      return finishSetUp();
     }
     usersOf(process).initialize();
-    process.argv = serverArguments;
-    return serve(process);
+    return startServer();
   };
 
 /** What is mounted there runs once, when the data directory is new. models docker_process_init_files */
@@ -99,11 +109,13 @@ async function runScripts(process: Process, note: (text: string) => void, first:
   const root = { database: first, user: 'root@localhost', account: 'root@localhost' };
   const warn = (text: string): void => process.error(`Orrery: ${text}\n`);
   const scripts = new InitScripts(process, () => sessionOf(process, root, new Transaction(storeOf(process)), warn));
+  const { script: begun = '' } = process.progress.state<{ readonly script: string }>() ?? {};
   for (const path of files
     .list(SCRIPTS)
     .sort()
     .map((name) => `${SCRIPTS}/${name}`)) {
-    if (!files.isFile(path)) continue;
+    if (!files.isFile(path) || path < begun) continue;
+    process.progress.save({ script: path } satisfies StartUp);
     if (!/\.(sql|sh)$/.test(path)) {
       note(`/usr/local/bin/docker-entrypoint.sh: ignoring ${path}`);
       continue;
@@ -149,11 +161,13 @@ function failWithoutData(process: Process): number {
 }
 
 async function serve(process: Process): Promise<number> {
-  const refusal = unlessExcused(process, writeRefusal(process));
+  const earlier = process.progress.state<{ readonly port?: number }>()?.port;
+  const refusal = earlier ? undefined : unlessExcused(process, writeRefusal(process));
   if (refusal) return (process.error(`${stamp(process)} [ERROR] ${refusal}\n`), 1);
   reportIgnoredSettings(process);
   const version = versionOf(process);
-  const port = Number(settingsOf(process).get('port') ?? (process.env['MYSQL_TCP_PORT'] || 3306));
+  const port = earlier ?? Number(settingsOf(process).get('port') ?? (process.env['MYSQL_TCP_PORT'] || 3306));
+  process.progress.save({ port } satisfies StartUp);
   const system = (code: string, text: string): void =>
     process.error(
       `${stamp(process).replace(' ', 'T').replace('+00:00', '.000000Z')} 0 [System] [${code}] [Server] ${text}\n`,

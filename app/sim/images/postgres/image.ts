@@ -82,6 +82,7 @@ function log(process: Process, pid: number, text: string): void {
 async function entrypoint(process: Process): Promise<number> {
   const command = process.argv.slice(1);
   if (command[0] !== 'postgres' && !command[0]?.startsWith('-')) return process.become(command, process);
+  if (process.progress.state()) return serve(process);
   if (!findsServer(process, ENTRYPOINT, 'postgres')) return 127;
   if (!readFileVariables(process, /^POSTGRES_/)) return 1;
   announceEarlierTag(process);
@@ -105,7 +106,8 @@ async function entrypoint(process: Process): Promise<number> {
     process.print(
       'The files belonging to this database system will be owned by user "postgres".\nThis user must also own the server process.\n\n',
     );
-    await process.sleep(1_500);
+    await process.sleep(process.progress.restOf(1_500));
+    process.progress.deadline = undefined;
     const folder = dataDirectoryOf(process);
     if (!process.world.files.isDirectory(folder)) process.world.files.makeDirectories(folder, 0o700);
     const refusal =
@@ -193,11 +195,13 @@ function serverCommand(process: Process): Promise<number> | number {
 }
 
 function serve(process: Process): Promise<number> | number {
-  const refusal =
-    versionRefusal(process) ?? unlessExcused(process, startRefusal(process)) ?? claimDataDirectory(process);
+  const earlier = process.progress.state<{ readonly port: number }>();
+  const unfit = earlier ? undefined : (versionRefusal(process) ?? unlessExcused(process, startRefusal(process)));
+  const refusal = unfit ?? claimDataDirectory(process);
   if (refusal) return (log(process, 1, refusal), 1);
   reportIgnoredSettings(process);
-  const port = portOf(process);
+  const port = earlier?.port ?? portOf(process);
+  process.progress.save({ port });
   log(process, 1, `starting ${buildOf(process)}`);
   log(process, 1, `listening on IPv4 address "0.0.0.0", port ${port}`);
   log(process, 1, `listening on Unix socket "/var/run/postgresql/.s.PGSQL.${port}"`);
@@ -207,8 +211,10 @@ function serve(process: Process): Promise<number> | number {
     log(process, 28, `database system was interrupted; last known up at ${before.at}`);
     log(process, 28, 'database system was not properly shut down; automatic recovery in progress');
   }
-  setControl(process, 'in production');
-  rolesOf(process).initialize();
+  if (!earlier) {
+    setControl(process, 'in production');
+    rolesOf(process).initialize();
+  }
   log(process, 1, 'database system is ready to accept connections');
   process.settle(38, 1);
   return serveUntilTold(

@@ -27,12 +27,13 @@ export function standInNotice({ world: { image, container } }: Process): {
 }
 
 /** Labels the container once: in its log, in an event and in the window. */
-export function announceStandIn(process: Process): void {
+export function announceStandIn(process: Process, { isInLog = false } = {}): void {
   const { cgroup, machine, pod, hosted } = process.world;
   if (announced.has(cgroup) || machine.isBuilder) return;
   announced.add(cgroup);
   const notice = { ...standInNotice(process), standIn: process.world.container?.image };
-  process.error(`[stand-in] ${reportNotSimulated(process, notice)}\n`);
+  const message = reportNotSimulated(process, notice);
+  if (!isInLog) process.error(`[stand-in] ${message}\n`);
   const label = pod && machine.controls?.standIns.add(pod);
   void process.exited.then(() => label?.dispose());
   void hosted?.('stand-in-event')?.(process);

@@ -259,7 +259,7 @@ export class FileSystem {
     if (located.node instanceof DeviceNode) {
       if (!this.#allowed(located.node, WRITE)) throw new FileError('EACCES');
       this.#ask('open', located);
-      return new OpenFile(located.node, located.parent, 0);
+      return new OpenFile(located.node, located.parent, how);
     }
     if (located.mount.readOnly) throw new FileError('EROFS');
     if (this.#guard && this.#allowed(located.node ?? located.parent, WRITE))
@@ -269,7 +269,7 @@ export class FileSystem {
     if (known && !(known instanceof FileNode)) throw new FileError('EINVAL');
     const node = known ?? this.#create(located, (attributes, tree) => new FileNode(tree, attributes), mode);
     if (how === 'truncate' && node.size > 0) node.truncate(0);
-    return new OpenFile(node, located.parent, how === 'append' ? node.size : 0);
+    return new OpenFile(node, located.parent, how);
   }
 
   makeDirectory(path: string, mode = 0o777): void {
@@ -521,24 +521,24 @@ export class FileSystem {
 export class OpenFile {
   readonly node: FileNode | DeviceNode;
   readonly #parent: DirectoryNode;
-  position: number;
+  readonly how: 'truncate' | 'append' | 'keep';
+  position = 0;
   /** Opened from a login that the learner opened. */
   isLearners = false;
-  /** While this is true, what is written is dropped. */
-  isMuted: (() => boolean) | undefined;
 
-  constructor(node: FileNode | DeviceNode, parent: DirectoryNode, position: number) {
+  constructor(node: FileNode | DeviceNode, parent: DirectoryNode, how: OpenFile['how']) {
     this.node = node;
     this.#parent = parent;
-    this.position = position;
+    this.how = how;
   }
 
   /** Throws ENOSPC when the bytes do not fit; what fits is written. */
   write(bytes: Uint8Array): void {
-    if (this.isMuted?.()) return;
     const { node } = this;
     if (node instanceof BlockNode) return this.#writeBlocks(node.file, bytes);
     if (node instanceof DeviceNode) return node.write?.(bytes);
+    // models open(2): O_APPEND. Others may have written meanwhile.
+    if (this.how === 'append') this.position = node.size;
     node.isLearners = this.isLearners && (node.isLearners || node.size === 0);
     const room = node.tree.left + Math.max(0, node.size - this.position);
     const fits = bytes.length <= room ? bytes : bytes.subarray(0, room);

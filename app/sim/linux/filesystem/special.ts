@@ -319,8 +319,16 @@ export function mountsText(table: MountTable): string {
     .join('');
 }
 
+interface SavedTree {
+  attach(tree: FileTree): void;
+}
+
 /** /dev and what is below it. */
-export function deviceMounts(world: () => ContainerWorld, clock: Pick<Clock, 'now'>): MountPoint[] {
+export function deviceMounts(
+  world: () => ContainerWorld,
+  clock: Pick<Clock, 'now'>,
+  savedSharedMemory?: SavedTree,
+): MountPoint[] {
   return [
     new LateMount(clock, { path: '/dev', readOnly: false, options: 'nosuid,size=65536k,mode=755,inode64' }, (since) =>
       devices(world, since),
@@ -334,7 +342,7 @@ export function deviceMounts(world: () => ContainerWorld, clock: Pick<Clock, 'no
     new LateMount(
       clock,
       { path: '/dev/shm', readOnly: false, options: 'nosuid,nodev,noexec,relatime,size=65536k,inode64' },
-      sharedMemory,
+      (since) => sharedMemory(since, savedSharedMemory),
     ),
   ];
 }
@@ -412,10 +420,11 @@ const DEVICES: Readonly<Record<string, MakeDevice>> = {
   shm: folder(0o1777),
 };
 
-function sharedMemory(clock: Pick<Clock, 'now'>): DirectoryNode {
-  const { root } = tree('tmpfs', clock, 64 * 1024 * 1024, 'shm');
-  root.mode = 0o1777;
-  return root;
+function sharedMemory(clock: Pick<Clock, 'now'>, saved?: SavedTree): DirectoryNode {
+  const files = tree('tmpfs', clock, 64 * 1024 * 1024, 'shm');
+  files.root.mode = 0o1777;
+  saved?.attach(files);
+  return files.root;
 }
 
 let noise: Uint8Array | undefined;

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { Clock } from '../../../base/clock/index.ts';
 import type { AppActivity, Call, ListeningSocket } from '../../../cluster/diagnostics.ts';
 import type { Connection } from '../../machinery/streams.ts';
@@ -33,6 +34,9 @@ export class AppRecord {
   #reads: Map<string, Inode | string> | undefined;
   #sockets: Map<string, { readonly socket: ListeningSocket; closedAt: number }> | undefined;
   #ignoredSettings: Set<string> | undefined;
+
+  /** Something is read that was not before. */
+  onRead: (() => void) | undefined;
 
   constructor(clock: Pick<Clock, 'now'>, files: FileSystem) {
     this.#clock = clock;
@@ -74,7 +78,20 @@ export class AppRecord {
     // A page that was read for one request is read again for the next.
     if (!this.#reads?.has(path) && this.latestClient?.output.closed === false) return;
     // An update replaces a file's node, so this one keeps what was read.
-    keepNewest((this.#reads ??= new Map()), path, node instanceof DirectoryNode ? contentOf(node) : node);
+    const read = node instanceof DirectoryNode ? digestOf(node) : node;
+    if (this.#reads?.get(path) !== read) this.onRead?.();
+    keepNewest((this.#reads ??= new Map()), path, read);
+  }
+
+  /** A digest of what was read, by path. It is stored, because an app that goes on does not read it again. */
+  get reads(): Readonly<Record<string, string>> | undefined {
+    if (!this.#reads) return undefined;
+    const paths = [...this.#reads.keys()].sort();
+    return Object.fromEntries(paths.map((path) => [path, digestOf(this.#reads!.get(path)!)]));
+  }
+
+  set reads(digests: Readonly<Record<string, string>> | undefined) {
+    this.#reads = digests && new Map(Object.entries(digests));
   }
 
   ignoreSetting(what: string): void {
@@ -103,14 +120,18 @@ export class AppRecord {
   #differs(path: string, read: Inode | string): boolean {
     const current = this.#files.as(ROOT).find(path);
     if (!current || current === read) return false;
-    return contentOf(current) !== (typeof read === 'string' ? read : contentOf(read));
+    return digestOf(current) !== digestOf(read);
   }
 }
 
 const keyOf = ({ host, port }: Target): string => `${host} ${port}`;
 
-function contentOf(node: Inode): string {
-  if (node instanceof FileNode) return Buffer.from(node.bytes()).toString('latin1');
+function digestOf(read: Inode | string): string {
+  return typeof read === 'string' ? read : hash('sha256', contentOf(read), 'base64url').slice(0, 16);
+}
+
+function contentOf(node: Inode): Uint8Array | string {
+  if (node instanceof FileNode) return node.bytes();
   const names = node instanceof DirectoryNode ? node.names() : [];
   return names.filter((name) => !name.startsWith('..')).join('/');
 }

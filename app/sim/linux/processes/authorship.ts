@@ -2,7 +2,7 @@
 import { FileNode } from '../filesystem/inode.ts';
 import type { OpenFile } from '../filesystem/filesystem.ts';
 import type { Process } from './process.ts';
-import { openUnlessRepeated } from './resumed-start.ts';
+import { openUnlessRepeated } from './repeated-start.ts';
 
 /** Opens a file for a process, so that what a login writes into it counts as the learner's. */
 export function openToWrite(process: Process, path: string, how: 'truncate' | 'append' | 'keep'): OpenFile {

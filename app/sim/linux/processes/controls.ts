@@ -65,10 +65,11 @@ export class ProgramControls {
     return async (process) => {
       const stopSignals = ['SIGTERM', 'SIGQUIT', 'SIGINT'] as const;
       for (const signal of stopSignals) process.onSignal(signal, () => process.kill('SIGKILL'));
-      // The log of a resumed container drops what is printed in its first instant.
+      // A repeated start drops what is printed in its first instant.
       await process.sleep(1);
       if (this.#isHolding) {
-        process.error(`${HELD_MESSAGE}\n`);
+        // These are not the program's words.
+        process.stderr.write(Buffer.from(`${HELD_MESSAGE}\n`));
         await new Promise<void>((start) => {
           this.#waiting.add(start);
           void process.exited.then(() => this.#waiting.delete(start));

@@ -1,4 +1,4 @@
-// Reopening a cluster, going back and copying it start each container's command again. For the cluster that is no restart, so a
+// Reopening a cluster, going back and copying it call each running program again. For the cluster that is no restart, so a
 // program gets back what it held in memory.
 import type { Process } from './process.ts';
 

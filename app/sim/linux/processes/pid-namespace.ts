@@ -15,10 +15,15 @@ export class PidNamespace {
     this.#parent = parent;
   }
 
-  /** Takes a new process in and gives it its number. */
-  add(process: Process): number {
+  get lastPid(): number {
+    return this.#last;
+  }
+
+  /** Takes a new process in and gives it its number. @param earlier the one that it had, which it gets if that is free */
+  add(process: Process, earlier?: number): number {
     this.#parent?.add(process);
-    const pid = ++this.#last;
+    const pid = earlier === undefined || this.processes.has(earlier) ? this.#last + 1 : earlier;
+    this.#last = Math.max(this.#last, pid);
     this.processes.set(pid, process);
     if (process.world.pids !== this) (this.#numbers ??= new Map()).set(process, pid);
     return pid;

@@ -12,6 +12,8 @@ import type { SeccompFilter } from '../security/seccomp.ts';
 import type { AppRecord } from './app-record.ts';
 import type { Cgroup } from './cgroup.ts';
 import type { ContainerMemory } from './kept-memory.ts';
+import { Progress } from './progress.ts';
+import type { RepeatedStart } from './repeated-start.ts';
 import type { Terminal } from './terminal.ts';
 import type { PidNamespace } from './pid-namespace.ts';
 import { isFatalByDefault, SIGNAL_NUMBERS, stopsByDefault, type Signal } from './signals.ts';
@@ -82,8 +84,10 @@ export interface ContainerWorld {
   readonly startedAt: number;
   /** The simulator started again. For the cluster, the container has been running all along. */
   readonly isResumed?: boolean;
-  /** True in the first instant of a resumed command, which does again what it did when it really started. */
-  readonly isRepeatingStart?: (() => boolean) | undefined;
+  /** Only for the command of a container that an earlier release saved. */
+  readonly repeatedStart?: RepeatedStart | undefined;
+  /** A process has come further, which must be stored. Absent on the node itself. */
+  readonly noteProgress?: (() => void) | undefined;
   /** Absent on the node itself. Programs use it through `keepMemory`. */
   readonly memory?: ContainerMemory | undefined;
   readonly pids: PidNamespace;
@@ -107,6 +111,8 @@ export interface Input {
   read(): Promise<Uint8Array | undefined>;
   /** Puts bytes back that were read too far. */
   unread?(chunk: Uint8Array): void;
+  /** While this holds, what is read from now on is stored as unread. Only a script's own pipes and files have it. */
+  keepReadWhile?(isNeeded: (() => boolean) | undefined): void;
 }
 
 /** Where bytes go. `write` is false when nobody reads any more; `drained` waits for a slow reader. */
@@ -135,6 +141,8 @@ export interface SpawnOptions {
   readonly byRuntime?: boolean;
   /** Started with execv(3), which runs no such script either. */
   readonly byExecv?: boolean;
+  /** Of a process that is brought back. */
+  readonly earlier?: { readonly pid: number; readonly startedAt: number };
 }
 
 /** A program cannot be run. */
@@ -215,6 +223,7 @@ export class Process {
   relaysSignals = false;
   background: boolean;
   readonly startedAt: number;
+  readonly progress: Progress = new Progress(this);
   memoryBytes = 900_000;
   #busyMs = 0;
   #dataBytes = 0;
@@ -241,7 +250,7 @@ export class Process {
     this.world = world;
     this.argv = argv;
     this.parent = options.parent;
-    this.pid = world.pids.add(this);
+    this.pid = world.pids.add(this, options.earlier?.pid);
     this.env = withVariables(options.env);
     this.cwd = options.cwd;
     this.stdin = options.stdin;
@@ -253,7 +262,7 @@ export class Process {
     this.login = options.login ?? options.parent?.login;
     this.capture = options.capture ?? options.parent?.capture;
     this.background = options.background ?? false;
-    this.startedAt = world.clock.now();
+    this.startedAt = options.earlier?.startedAt ?? world.clock.now();
     this.exited = new Promise((resolve) => (this.#finish = resolve));
     world.processes.set(this.pid, this);
     this.terminal?.processes.add(this);
@@ -292,12 +301,17 @@ export class Process {
     return this.#standstill !== undefined;
   }
 
+  get ignoredSignals(): readonly Signal[] {
+    return [...(this.#ignored ?? [])];
+  }
+
   get parentPid(): number {
     return this.parent ? (this.parent.ended ? 1 : this.parent.pid) : 0;
   }
 
   /** Writes to standard output; without a reader the process ends as SIGPIPE makes it. */
   print(text: string | Uint8Array): void {
+    if (!this.progress.mayPrint()) return;
     this.#outputBudget ??= new StepBudget('this much output at once');
     this.#outputBudget.spend(STEPS_PER_WRITE + text.length / 16);
     if (this.#standstill) return void this.#standstill.held.push(text);
@@ -363,7 +377,7 @@ export class Process {
   }
 
   error(text: string): void {
-    this.stderr.write(encoder.encode(text));
+    if (this.progress.mayPrint()) this.stderr.write(encoder.encode(text));
   }
 
   /** What the process does on a signal. Without a handler: PID 1 ignores it, others end. */
@@ -389,6 +403,7 @@ export class Process {
   /** `outside`: from the runtime, whose SIGKILL even PID 1 cannot ignore. */
   kill(signal: Signal, outside = true): void {
     if (this.#ended) return;
+    this.world.noteProgress?.();
     if (signal === 'SIGCONT') this.#continue();
     if (this.#standstill && signal !== 'SIGKILL') return void this.#standstill.signals.push(signal);
     if (signal !== 'SIGKILL') {
@@ -433,6 +448,7 @@ export class Process {
     this.argv = actual;
     this.env = withVariables(options.env);
     Object.assign(this, { cwd: options.cwd, stdin: options.stdin, stdout: options.stdout, stderr: options.stderr });
+    this.progress.begin(actual);
     this.retain(EXEC_BYTES);
     this.world.machine.security?.executed(this);
     const waiting = this.compute(EXEC_MS);
@@ -503,6 +519,7 @@ export class Process {
     this.world.pids.remove(this);
     this.terminal?.processes.delete(this);
     this.#exitCode = code;
+    this.world.noteProgress?.();
     this.#standstill?.end();
     this.#standstill = undefined;
     this.#abort?.abort(new ProcessExit(code));

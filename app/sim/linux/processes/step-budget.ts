@@ -22,6 +22,16 @@ export function takeUnbilledMs(): number {
   return steps > FREE_STEPS ? Math.min(steps, MAX_STEPS) / STEPS_PER_MS : 0;
 }
 
+/** For the simulator's own work. */
+export function withoutBilling<T>(work: () => T): T {
+  const before = unbilledSteps;
+  try {
+    return work();
+  } finally {
+    unbilledSteps = before;
+  }
+}
+
 /** An identity that lasts until the running code reaches its next `await`. */
 function synchronousRun(): object {
   if (!currentRun) void Promise.resolve().then(() => (currentRun = undefined));

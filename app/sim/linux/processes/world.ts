@@ -118,7 +118,10 @@ export function spawn(
   heldBy?: ProgramControls,
 ): Process {
   const { program, argv: actual } = findProgram(world, argv, options);
+  const waiting = options.parent?.progress.takeWaitingChild(actual, world);
+  if (waiting) return waiting;
   const process = new Process(world, actual, options);
+  process.progress.begin(actual);
   if (!options.parent) world.pids.skip(RUNC_THREADS);
   world.machine.security?.executed(process);
   void process.run(heldBy?.held(program) ?? program);

@@ -13,7 +13,8 @@ export interface HardwareRecords {
 
 /** Has changes that are too frequent for an entry each, as a file has. */
 export interface Unsaved {
-  readonly kind: 'files' | 'log';
+  /** A position makes no entry where it can go along with another one. */
+  readonly kind: 'files' | 'log' | 'position';
   /** Puts and deletes the records of all changes since the last call. */
   save(): void;
 }

@@ -3,7 +3,7 @@
 import { stringify } from 'yaml';
 import type { Process } from '../../linux/processes/process.ts';
 import { BytePipe } from '../../machinery/streams.ts';
-import { filled } from '../../userland/shell/descriptors.ts';
+import { ShellPipe } from '../../userland/shell/pipes.ts';
 import { formatCommandLine, isSwitchedOn, type CommandLine, type Flag } from './command-line.ts';
 import { refusal } from './refusal.ts';
 
@@ -41,7 +41,7 @@ export async function kubectlDiff(process: Process, line: CommandLine): Promise<
     { name: 'ignore-not-found', value: undefined },
     AS_JSON,
   ];
-  const wanted = filled(Buffer.from(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: merged })));
+  const wanted = ShellPipe.filled(Buffer.from(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: merged })));
   const live = await objectsFrom(process, { ...line, command: 'get', flags }, wanted);
   return live ? compare(process, live, merged) : FAILED;
 }

@@ -9,7 +9,7 @@ import { arithmetic } from './arithmetic.ts';
 import { builtinPrefix, type Flavor } from './flavor.ts';
 import type { Shell } from './interpreter.ts';
 import { jobBuiltins } from './job-builtins.ts';
-import { sleep } from './sleep.ts';
+import { sleep, sleepInFrame } from './sleep.ts';
 import { BASH_BUILTINS, bashExport, bashReadonly } from './bash/builtins.ts';
 import { elementOf } from './bash/assignment.ts';
 import { ShellArray } from './bash/array.ts';
@@ -17,6 +17,7 @@ import { NotSimulatedError, reportNotSimulated } from '../../linux/processes/not
 import { splitText } from './expansion.ts';
 import { StepBudget } from '../../linux/processes/step-budget.ts';
 import { refusesExit } from './foreground.ts';
+import type { Frame } from './position.ts';
 
 /** `break`, `continue` and `return` on their way out. For `return`, `levels` is the status. */
 export class ControlFlow extends Error {
@@ -500,6 +501,8 @@ async function sourced(
   name: '.' | 'source',
   [file = '', ...parameters]: readonly string[],
 ): Promise<number> {
+  const frame = shell.position.current;
+  if (frame.text !== undefined) return runSourced(shell, frame);
   const path = file.includes('/')
     ? shell.resolve(file)
     : [
@@ -524,10 +527,15 @@ async function sourced(
     );
   }
   beforeScript(shell.process, path ?? shell.resolve(file), text);
-  const outer = shell.parameters;
+  frame.text = text;
+  if (parameters.length > 0) frame.outerParameters = shell.parameters;
   // dash hands nothing over.
   if (parameters.length > 0 && shell.flavor !== 'dash') shell.parameters = parameters;
   shell.frames.push({ name: 'source', source: file });
+  return runSourced(shell, frame);
+}
+
+async function runSourced(shell: Shell, { text = '', outerParameters }: Frame): Promise<number> {
   try {
     return await shell.runScript(text);
   } catch (error) {
@@ -535,7 +543,7 @@ async function sourced(
     throw error;
   } finally {
     shell.frames.pop();
-    if (parameters.length > 0) shell.parameters = outer;
+    if (outerParameters) shell.parameters = outerParameters;
   }
 }
 
@@ -614,10 +622,14 @@ async function read(shell: Shell, args: readonly string[]): Promise<number> {
     complain(shell, 'read', 'arg count');
     return 2;
   }
-  const reading = readWholeLine(shell.input, delimiter);
+  const { input } = shell;
+  // The beginning of a line may come long before its end.
+  input.keepReadWhile?.(() => true);
+  const reading = readWholeLine(input, delimiter);
   const line = await shell.traps.interruptible(
-    timeoutMs === undefined ? reading : Promise.race([reading, shell.process.sleep(timeoutMs).then(() => undefined)]),
+    timeoutMs === undefined ? reading : Promise.race([reading, sleepInFrame(shell, timeoutMs).then(() => undefined)]),
   );
+  input.keepReadWhile?.(undefined);
   if (typeof line === 'number') return line;
   const text = raw ? (line?.line ?? '') : (line?.line ?? '').replace(/\\(.)/g, '$1');
   const separators = shell.variables.get('IFS') ?? ' \t\n';

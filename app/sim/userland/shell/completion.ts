@@ -1,7 +1,7 @@
 import { CommandNotFound } from '../../linux/processes/process.ts';
 import { BytePipe } from '../../machinery/streams.ts';
 import { BUILTINS } from './builtins.ts';
-import { filled } from './descriptors.ts';
+import { EMPTY } from './descriptors.ts';
 import type { Shell } from './interpreter.ts';
 
 /** Programs that answer `__complete`, as cobra's do. */
@@ -64,7 +64,7 @@ function fileNames(shell: Shell, word: string): string[] {
 /** Undefined: the program leaves it to file names. */
 async function askProgram(shell: Shell, [program = '', ...args]: readonly string[]): Promise<string[] | undefined> {
   const stdout = new BytePipe();
-  const streams = { stdin: filled(new Uint8Array()), stdout, stderr: new BytePipe() };
+  const streams = { stdin: EMPTY, stdout, stderr: new BytePipe() };
   try {
     const options = { ...streams, env: shell.variables.exported(), cwd: shell.cwd, parent: shell.process };
     await shell.process.world.spawn([program, '__complete', ...args], options).exited;

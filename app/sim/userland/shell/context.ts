@@ -2,14 +2,17 @@ import { FileError } from '../../linux/filesystem/filesystem.ts';
 import { ExpansionError, type ExpansionContext } from './expansion.ts';
 import { redirectionFailed } from './flavor.ts';
 import type { Shell } from './interpreter.ts';
-import { TEXT_OVERHEAD, type Output } from '../../linux/processes/process.ts';
+import { TEXT_OVERHEAD } from '../../linux/processes/process.ts';
 import { ShellArray } from './bash/array.ts';
 import { elementOf } from './bash/assignment.ts';
+import { Captured } from './pipes.ts';
+import type { Frame } from './position.ts';
 
 const decoder = new TextDecoder();
 
 /** What expansions see of a shell. */
 export function contextOf(shell: Shell): ExpansionContext {
+  const { position } = shell;
   const variable = (name: string): string | undefined => {
     const element = elementOf(shell, name);
     if (element) return arrayOf(shell, element.name).get(element.key);
@@ -29,7 +32,9 @@ export function contextOf(shell: Shell): ExpansionContext {
       return value;
     },
     setVariable: (name, value) => shell.assign(name, value),
-    substitute: (script) => substitute(shell, script),
+    substitute: async (script) =>
+      position.recall() ?? position.note(await position.within((frame) => substitute(shell, script, frame))),
+    calculate: (calculation) => position.recall() ?? position.note(calculation()),
     reserve: (length) => shell.process.reserve(length),
     parameters: shell.parameters,
     files: shell.process.world.files,
@@ -101,27 +106,17 @@ function specialParameter(shell: Shell, name: string): string | undefined {
 }
 
 /** `$(script)`: what it printed, without the newlines at the end. */
-async function substitute(shell: Shell, script: string): Promise<string> {
-  const chunks: Uint8Array[] = [];
+async function substitute(shell: Shell, script: string, frame: Frame): Promise<string> {
+  const stdout = (frame.captured ??= new Captured());
   let retained = 0;
-  let isOpen = true;
-  const stdout: Output = {
-    write(chunk) {
-      if (!isOpen) return false;
-      const bytes = 256 + chunk.length * TEXT_OVERHEAD;
-      shell.process.retain(bytes);
-      retained += bytes;
-      chunks.push(chunk);
-      return true;
-    },
-    end: () => void (isOpen = false),
+  stdout.willKeep = (chunk) => {
+    const bytes = 256 + chunk.length * TEXT_OVERHEAD;
+    shell.process.retain(bytes);
+    retained += bytes;
   };
   const file = /^<\s*([\w./-]+)\s*$/.exec(script)?.[1];
   if (file === undefined) {
-    shell.substituted = await shell.subshell((inner) => {
-      inner.descriptors.set(1, { output: stdout });
-      return inner.runScript(script);
-    });
+    shell.substituted = await shell.subshell((inner) => inner.runScript(script), [[1, { output: stdout }]]);
   } else {
     try {
       stdout.write(shell.process.world.files.read(shell.resolve(file)));
@@ -133,7 +128,7 @@ async function substitute(shell: Shell, script: string): Promise<string> {
   stdout.end();
   shell.process.retain(-retained);
   return decoder
-    .decode(Buffer.concat(chunks))
+    .decode(Buffer.concat(stdout.chunks))
     .replace(/\0/g, '')
     .replace(/(?<!\n)\n+$/, '');
 }

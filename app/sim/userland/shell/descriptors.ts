@@ -1,4 +1,3 @@
-import { BytePipe } from '../../machinery/streams.ts';
 import { BlockNode } from '../../linux/filesystem/block-device.ts';
 import { isFifo, readFifo } from '../../linux/filesystem/fifo.ts';
 import { DeviceNode, DirectoryNode, FileNode } from '../../linux/filesystem/inode.ts';
@@ -6,6 +5,13 @@ import { FileError, type OpenFile } from '../../linux/filesystem/filesystem.ts';
 import type { FileSystem } from '../../linux/filesystem/filesystem.ts';
 import type { Input, Output } from '../../linux/processes/process.ts';
 import { billSteps } from '../../linux/processes/step-budget.ts';
+import { ShellPipe } from './pipes.ts';
+
+export const EMPTY: Input = { read: async () => undefined, unread: () => {} };
+export const NOWHERE: Output = { write: () => true, end: () => {} };
+
+/** The paths by which the ends of named pipes were opened. */
+export const fifoPaths = new WeakMap<Input | Output, string>();
 
 /** One open descriptor of a process. */
 export interface Descriptor {
@@ -30,14 +36,16 @@ export function restored(
 
 /** Writes to a file; what happens to the file's place does not matter. */
 export class FileOutput implements Output {
-  readonly #file: OpenFile;
+  readonly file: OpenFile;
+  readonly path: string;
 
-  constructor(file: OpenFile) {
-    this.#file = file;
+  constructor(file: OpenFile, path: string) {
+    this.file = file;
+    this.path = path;
   }
 
   write(chunk: Uint8Array): boolean {
-    this.#file.write(chunk);
+    this.file.write(chunk);
     return true;
   }
 
@@ -46,12 +54,30 @@ export class FileOutput implements Output {
 
 /** Reads a file chunk by chunk, or a device without end. */
 export class FileInput implements Input {
+  readonly opened: FileNode | DeviceNode;
   readonly #node: FileNode | DeviceNode;
-  #position = 0;
+  readonly path: string;
+  #position: number;
   #returned: Uint8Array[] = [];
+  #kept: { readonly from: number; readonly isNeeded: () => boolean } | undefined;
 
-  constructor(node: FileNode | DeviceNode) {
+  constructor(node: FileNode | DeviceNode, path: string, position = 0) {
+    this.opened = node;
     this.#node = node instanceof BlockNode ? node.file : node;
+    this.path = path;
+    this.#position = position;
+  }
+
+  /** Where reading goes on after reopening. */
+  get offset(): number {
+    if (this.#node instanceof DeviceNode) return 0;
+    if (this.#kept?.isNeeded()) return this.#kept.from;
+    return this.#returned.reduce((position, chunk) => position - chunk.length, this.#position);
+  }
+
+  keepReadWhile(isNeeded: (() => boolean) | undefined): void {
+    this.#kept = undefined;
+    this.#kept = isNeeded && { from: this.offset, isNeeded };
   }
 
   unread(chunk: Uint8Array): void {
@@ -85,15 +111,10 @@ export class FileInput implements Input {
 
 export function openInput(files: FileSystem, path: string): Input {
   const node = files.open(path);
-  if (isFifo(node)) return readFifo(node);
   if (node instanceof DirectoryNode) throw new FileError('EISDIR');
-  return node instanceof FileNode || node instanceof DeviceNode ? new FileInput(node) : filled(new Uint8Array());
-}
-
-/** A pipe that holds these bytes and nothing more. */
-export function filled(bytes: Uint8Array): BytePipe {
-  const pipe = new BytePipe();
-  pipe.write(bytes);
-  pipe.end();
-  return pipe;
+  if (node instanceof FileNode || node instanceof DeviceNode) return new FileInput(node, path);
+  if (!isFifo(node)) return ShellPipe.filled(new Uint8Array());
+  const input = readFifo(node);
+  fifoPaths.set(input, path);
+  return input;
 }

@@ -13,6 +13,8 @@ export interface ExpansionContext extends ArithmeticScope {
   required(name: string): string | undefined;
   /** Runs a command substitution and returns what it printed. */
   substitute(script: string): Promise<string>;
+  /** Runs a calculation, which may change variables, unless it ran before the simulator stopped. */
+  calculate(calculation: () => string): string;
   /** Ends the process when a text of this length does not fit in its memory. */
   reserve(length: number): void;
   readonly parameters: readonly string[];
@@ -211,8 +213,11 @@ async function expandDollar(text: string, at: number, context: ExpansionContext,
   }
   if (text.startsWith('$((', at)) {
     const end = parenthesized(text, at + 1);
-    if (text[end - 2] === ')')
-      return one(String(arithmetic(await expandQuoted(text.slice(at + 3, end - 2), context), context)), end);
+    if (text[end - 2] === ')') {
+      const expression = await expandQuoted(text.slice(at + 3, end - 2), context);
+      const value = context.calculate(() => String(arithmetic(expression, context)));
+      return one(value, end);
+    }
   }
   if (text.startsWith('$(', at)) {
     const end = parenthesized(text, at + 1);

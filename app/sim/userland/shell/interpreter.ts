@@ -1,7 +1,5 @@
-import { BytePipe } from '../../machinery/streams.ts';
 import { FileError, normalize } from '../../linux/filesystem/filesystem.ts';
 import {
-  abandon,
   CommandNotFound,
   FRAME_BYTES,
   TEXT_OVERHEAD,
@@ -14,11 +12,10 @@ import { SIGNAL_TEXTS } from '../../linux/processes/signals.ts';
 import { arithmetic, ArithmeticError } from './arithmetic.ts';
 import { Aliases } from './aliases.ts';
 import { builtinOf, ControlFlow, SPECIAL } from './builtins.ts';
-import { restored, type Descriptor } from './descriptors.ts';
+import { EMPTY, NOWHERE, restored, type Descriptor } from './descriptors.ts';
 import { contextOf } from './context.ts';
-import { expandPattern, expandText, expandWord, ExpansionError, type ExpansionContext } from './expansion.ts';
+import { expandText, expandWord, ExpansionError, type ExpansionContext } from './expansion.ts';
 import { complaintPrefix, notFound, syntaxError, type Flavor } from './flavor.ts';
-import { globExpression } from './glob.ts';
 import {
   ASSIGNMENT,
   parse,
@@ -38,7 +35,11 @@ import { ARRAY_LITERAL, assignValue, elementOf } from './bash/assignment.ts';
 import { runCondition } from './bash/conditional.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 import type { LineHistory } from '../../linux/processes/line-history.ts';
-import { isProcessSubstitution, ProcessSubstitutions } from './bash/process-substitution.ts';
+import { isProcessSubstitution, runWithSubstitutions } from './bash/process-substitution.ts';
+import { runCase, runFor, runIf, runWhile } from './control-flow.ts';
+import { ShellPipe } from './pipes.ts';
+import { Position, type Frame } from './position.ts';
+import { runSideScript, type SideScript } from './side-scripts.ts';
 
 const encoder = new TextEncoder();
 /** What one command costs the processor; more when a script has been spinning for a while. */
@@ -60,7 +61,21 @@ export interface Job {
   readonly processes: readonly Process[];
   readonly text: string;
   readonly done: Promise<number>;
+  /** `wait` has returned its status. */
+  isReported?: boolean;
 }
+
+/** What a shell runs from its start to its end. */
+export type Script =
+  | { readonly type: 'argument' | 'file'; readonly text: string }
+  | { readonly type: 'input' | 'prompt' }
+  | { readonly type: 'job'; readonly command: Command };
+
+type Descriptors = readonly (readonly [number, Descriptor])[];
+
+/** The phases of a shell's life, and of a simple command. */
+const LIFE = { script: 0, lastTraps: 1, exitTrap: 2 };
+const SIMPLE = { waiting: 0, expanding: 1, running: 2 };
 
 /**
  * Runs shell scripts inside a container's process, streaming: what a command prints leaves at once, and waits are waits on
@@ -93,6 +108,10 @@ export class Shell {
   pipeStatus: readonly number[] = [0];
   readonly jobs: Job[] = [];
   readonly aliases = new Aliases();
+  readonly position: Position;
+  readonly sideScripts = new Set<SideScript>();
+  /** Undefined in a subshell, whose parent knows what it runs. */
+  script: Script | undefined;
   /** How many loops are around the command that runs. */
   loops = 0;
   /** False in a subshell that shares its parent's process. */
@@ -111,7 +130,10 @@ export class Shell {
   hasWarnedOfJobs = false;
   /** Only a shell at a prompt has one. */
   history: LineHistory | undefined;
-  #testing = false;
+  /** It is a subshell within a condition. */
+  isCondition: boolean;
+  /** How many conditions are around the command that runs. */
+  #conditions = 0;
   /** Memory charged for variables, parameters and functions. */
   #retained = 0;
   /** Status of the last command substitution: what an assignment returns. */
@@ -127,6 +149,8 @@ export class Shell {
     this.shopt = new Set(parent?.shopt);
     this.frames = parent?.frames.slice(-MAX_INHERITED_FRAMES) ?? [];
     this.traps = new Traps(process);
+    this.position = new Position(process);
+    this.isCondition = parent !== undefined && parent.#isTesting;
     this.cwd = parent?.cwd ?? process.cwd;
     this.parameters = [...(parent?.parameters ?? [])];
     this.variables = parent ? parent.variables.copy() : new Variables(inherited(process.env, flavor));
@@ -163,29 +187,48 @@ export class Shell {
 
   /** Runs the whole of a shell's life: script, then the EXIT trap. */
   async runToEnd(script: () => Promise<number>): Promise<number> {
-    let code: number;
+    if (this.position.restored) this.#goOnBeside();
+    const frame = this.position.enter();
     try {
-      code = await script();
-      await this.#runTraps();
+      if (frame.at === LIFE.script) {
+        frame.status = await script();
+        frame.at = LIFE.lastTraps;
+      }
+      if (frame.at === LIFE.lastTraps && this.#hasTrapToRun) await this.#runTraps();
     } catch (error) {
-      if (error instanceof ControlFlow) code = error.kind === 'return' ? error.levels : this.status;
+      if (error instanceof ControlFlow) frame.status = error.kind === 'return' ? error.levels : this.status;
       else if (error instanceof ForkError) {
         this.complain(`${this.prefix}${error.message}`);
-        code = 2;
+        frame.status = 2;
       } else if (!(error instanceof ProcessExit) || this.process.ended) throw error;
-      else code = error.exitCode;
+      else frame.status = error.exitCode;
     }
-    const onExit = this.traps.actions.get('EXIT');
-    if (onExit === undefined) return code;
-    this.traps.set('EXIT', undefined);
-    this.status = code;
+    const code = frame.status!;
+    if (frame.at !== LIFE.exitTrap) {
+      frame.at = LIFE.exitTrap;
+      frame.text = this.traps.actions.get('EXIT');
+      this.traps.set('EXIT', undefined);
+      this.status = code;
+    }
+    if (frame.text === undefined) return code;
     try {
-      await this.runScript(onExit);
+      await this.runScript(frame.text);
     } catch (error) {
       if (error instanceof ProcessExit && !this.process.ended) return error.exitCode;
       throw error;
     }
     return code;
+  }
+
+  /** Takes up what a restored shell has beside its position. */
+  #goOnBeside(): void {
+    for (const [signal, action] of this.traps.actions) this.traps.set(signal, action);
+    for (const side of this.sideScripts) runSideScript(this, side);
+  }
+
+  /** The life of a shell that `&` has started. */
+  runJob(command: Command): Promise<number> {
+    return this.runToEnd(() => (command.type === 'simple' ? this.runLast(command) : this.run(command)));
   }
 
   get place(): { name: string; line: number; interactive: boolean } {
@@ -222,43 +265,51 @@ export class Shell {
 
   async run(command: Command): Promise<number> {
     if (this.process.ended) throw new ProcessExit(137);
-    if (this.traps.isPending) await this.#runTraps();
-    switch (command.type) {
-      case 'list':
-        return this.#list(command);
-      case 'pipeline':
-        return this.#pipeline(command);
-      case 'simple':
-        return command.words.some(isProcessSubstitution) ? this.#withSubstitutions(command) : this.#simple(command);
-      default:
-        return this.#withRedirections(command.redirections, () => this.#compound(command));
+    if (this.#hasTrapToRun) await this.#runTraps();
+    const frame = this.position.enter();
+    try {
+      switch (command.type) {
+        case 'list':
+          return await this.#list(command, frame);
+        case 'pipeline':
+          return await this.#pipeline(command, frame);
+        case 'simple':
+          return await (command.words.some(isProcessSubstitution)
+            ? runWithSubstitutions(this, command, frame)
+            : this.#simple(command, frame));
+        default:
+          return await this.#withRedirections(command.redirections, () => this.#compound(command, frame));
+      }
+    } finally {
+      this.position.leave();
     }
   }
 
   /** Others get their turn when this process has computed for long enough. */
-  async #tick(): Promise<void> {
+  async tick(): Promise<void> {
     const { process } = this;
     const bytes = (this.variables.size + sizeOf(this.parameters)) * TEXT_OVERHEAD + this.functions.size * 1_024;
     process.retain(bytes - this.#retained);
     this.#retained = bytes;
     const isSpinning = process.cpuMs > 2_000 || taskCount(process.world) > CROWDED;
     const waiting = process.pace(isSpinning ? SPINNING_MS : COMMAND_MS, this.output, this.errors);
-    if (waiting) await waiting;
+    if (!waiting) return;
+    await waiting;
+    process.world.noteProgress?.();
   }
 
-  async #compound(command: Compound): Promise<number> {
+  async #compound(command: Compound, frame: Frame): Promise<number> {
     switch (command.type) {
       case 'if':
-        for (const { test, body } of command.branches) if ((await this.#quietly(test)) === 0) return this.run(body);
-        return command.otherwise ? this.run(command.otherwise) : (this.status = 0);
+        return runIf(this, command, frame);
       case 'while':
-        return this.#while(command);
+        return runWhile(this, command, frame);
       case 'for':
-        return this.#for(command);
+        return runFor(this, command, frame);
       case 'case':
-        return this.#case(command);
+        return runCase(this, command, frame);
       case 'conditional':
-        return (this.status = await this.#guarded(() => runCondition(this, command.condition)));
+        return (this.status = await this.guarded(() => runCondition(this, command.condition)));
       case 'unmodelled':
         throw new NotSimulatedError('syntax', command.what);
       case 'function':
@@ -266,7 +317,7 @@ export class Shell {
         return (this.status = 0);
       case 'arithmetic':
         return (this.status = Number(
-          (await this.#guarded(async () =>
+          (await this.guarded(async () =>
             arithmetic(await expandText(`"${command.expression}"`, this.context()), this.context()),
           )) === 0n,
         ));
@@ -281,16 +332,18 @@ export class Shell {
     }
   }
 
-  async #list({ items }: Extract<Command, { type: 'list' }>): Promise<number> {
-    for (const [index, { command, then }] of items.entries()) {
-      const previous = items[index - 1]?.then;
-      if ((previous === '&&' && this.status !== 0) || (previous === '||' && this.status === 0)) continue;
+  async #list({ items }: Extract<Command, { type: 'list' }>, frame: Frame): Promise<number> {
+    for (; frame.at < items.length; frame.at++) {
+      const { command, then } = items[frame.at]!;
+      const previous = items[frame.at - 1]?.then;
+      const isSkipped = (previous === '&&' && this.status !== 0) || (previous === '||' && this.status === 0);
+      if (isSkipped && !this.position.restored) continue;
       if (then === '&') {
         this.#background(command);
         continue;
       }
       const isTested = then === '&&' || then === '||';
-      if (isTested) await this.#quietly(command);
+      if (isTested) await this.runTested(command);
       else await this.run(command);
       if (command.type === 'simple') this.pipeStatus = [this.status];
       const isNegated = command.type === 'pipeline' && command.negated;
@@ -299,7 +352,7 @@ export class Shell {
         this.status !== 0 &&
         !isTested &&
         !isNegated &&
-        !this.#testing &&
+        !this.#isTesting &&
         command.type !== 'if' &&
         command.type !== 'for' &&
         command.type !== 'case' &&
@@ -308,19 +361,22 @@ export class Shell {
       )
         throw new ProcessExit(this.status);
     }
-    if (this.traps.isPending) await this.#runTraps();
+    if (this.#hasTrapToRun) await this.#runTraps();
     return this.status;
   }
 
   /** A condition: its failure is no reason to exit under `set -e`. */
-  async #quietly(command: Command): Promise<number> {
-    const before = this.#testing;
-    this.#testing = true;
+  async runTested(command: Command): Promise<number> {
+    this.#conditions++;
     try {
       return await this.run(command);
     } finally {
-      this.#testing = before;
+      this.#conditions--;
     }
+  }
+
+  get #isTesting(): boolean {
+    return this.isCondition || this.#conditions > 0;
   }
 
   /** A child process runs the command; the shell goes on. */
@@ -336,11 +392,12 @@ export class Shell {
       parent: process,
       background: true,
     });
-    const shell = this.#copy(child);
+    const shell = new Shell(child, this.flavor, this.name, this);
     shell.descriptors.set(0, input);
-    void child.run(() =>
-      shell.runToEnd(() => (command.type === 'simple' ? shell.runLast(command) : shell.run(command))),
-    );
+    shell.script = { type: 'job', command };
+    child.progress.begin(process.argv);
+    child.progress.shell = shell;
+    void child.run(() => shell.runJob(command));
     this.lastBackground = child.pid;
     const finished = this.jobs.length < MAX_JOBS ? -1 : this.jobs.findIndex((job) => job.process.ended);
     if (finished >= 0) this.jobs.splice(finished, 1);
@@ -355,34 +412,27 @@ export class Shell {
     this.status = 0;
   }
 
-  #copy(process: Process): Shell {
-    const shell = new Shell(process, this.flavor, this.name, this);
-    shell.#testing = this.#testing;
-    return shell;
-  }
-
-  async #pipeline({ commands, negated, timed }: Extract<Command, { type: 'pipeline' }>): Promise<number> {
-    const startedAt = this.process.world.clock.now();
+  async #pipeline({ commands, negated, timed }: Extract<Command, { type: 'pipeline' }>, frame: Frame): Promise<number> {
+    const { clock } = this.process.world;
+    if (timed) frame.since ??= clock.now();
     let status: number;
-    if (commands.length === 1) status = negated ? await this.#quietly(commands[0]!) : await this.run(commands[0]!);
-    else status = await inForeground(this, this.#connected(commands), commands.map(describe).join(' | '));
-    if (timed) this.complain(times(this.process.world.clock.now() - startedAt, this.flavor));
+    if (commands.length === 1) status = negated ? await this.runTested(commands[0]!) : await this.run(commands[0]!);
+    else status = await inForeground(this, this.#connected(commands, frame), commands.map(describe).join(' | '));
+    if (frame.since !== undefined) this.complain(times(clock.now() - frame.since, this.flavor));
     return (this.status = negated ? Number(status === 0) : status);
   }
 
-  async #connected(commands: readonly Command[]): Promise<number> {
-    let input = this.descriptors.get(0);
+  async #connected(commands: readonly Command[], frame: Frame): Promise<number> {
+    const pipes = (frame.pipes ??= commands.slice(1).map(() => new ShellPipe()));
     const running = commands.map((command, index) => {
-      const pipe = index === commands.length - 1 ? undefined : new BytePipe();
-      const own = input;
-      input = { input: pipe ?? EMPTY };
-      return this.subshell((shell) => {
-        if (own) shell.descriptors.set(0, own);
-        if (pipe) shell.descriptors.set(1, { output: pipe });
-        return shell.run(command);
-      }).finally(() => {
-        pipe?.end();
-        if (index > 0 && own?.input) abandon(own.input);
+      const [input, output] = [pipes[index - 1], pipes[index]];
+      const descriptors: Descriptors = [
+        ...(input ? [[0, { input }] as const] : []),
+        ...(output ? [[1, { output }] as const] : []),
+      ];
+      return this.subshell((shell) => shell.run(command), descriptors, index).finally(() => {
+        output?.end();
+        input?.abandon();
       });
     });
     const codes = await Promise.all(running);
@@ -390,77 +440,42 @@ export class Shell {
     return this.options.pipeFail ? (codes.filter((code) => code !== 0).pop() ?? 0) : codes[codes.length - 1]!;
   }
 
-  /** Runs in a copy of this shell, as a forked child would; only the process is shared. */
-  async subshell(body: (shell: Shell) => Promise<number>): Promise<number> {
-    const { world } = this.process;
-    checkFork(world);
-    const shell = this.#copy(this.process);
-    world.cgroup.subshells++;
+  /**
+   * Runs in a copy of this shell, as a forked child would; only the process is shared.
+   * @param place tells it from the command's other subshells
+   */
+  async subshell(body: (shell: Shell) => Promise<number>, descriptors: Descriptors = [], place = 0): Promise<number> {
+    const subshells = (this.position.current.subshells ??= []);
+    const shell = (subshells[place] ??= this.fork(descriptors));
+    if (typeof shell === 'number') return shell;
+    return (subshells[place] = await shell.runForked(() => body(shell)));
+  }
+
+  fork(descriptors: Descriptors): Shell {
+    checkFork(this.process.world);
+    const shell = new Shell(this.process, this.flavor, this.name, this);
+    for (const [number, descriptor] of descriptors) shell.descriptors.set(number, descriptor);
+    return shell;
+  }
+
+  /** The life of a shell that {@link fork} has made. */
+  async runForked(script: () => Promise<number>): Promise<number> {
+    const { cgroup } = this.process.world;
+    cgroup.subshells++;
     try {
-      return await shell.runToEnd(() => body(shell));
+      return await this.runToEnd(script);
     } finally {
-      world.cgroup.subshells--;
-      this.process.retain(-shell.#retained);
+      cgroup.subshells--;
+      this.process.retain(-this.#retained);
     }
-  }
-
-  async #loop(body: Command): Promise<'break' | undefined> {
-    if (this.interrupt.isPending) throw new ControlFlow('return', 130);
-    this.loops++;
-    try {
-      await this.run(body);
-    } catch (error) {
-      if (!(error instanceof ControlFlow) || error.kind === 'return') throw error;
-      if (--error.levels > 0) throw error;
-      this.status = 0;
-      if (error.kind === 'break') return 'break';
-    } finally {
-      this.loops--;
-    }
-    return undefined;
-  }
-
-  async #while({ test, body, until, step }: Extract<Command, { type: 'while' }>): Promise<number> {
-    let result = 0;
-    for (;;) {
-      await this.#tick();
-      if (((await this.#quietly(test)) === 0) === until) return (this.status = result);
-      if (await this.#loop(body)) return (this.status = 0);
-      result = this.status;
-      if (step) await this.run(step);
-    }
-  }
-
-  async #for({ name, words, body }: Extract<Command, { type: 'for' }>): Promise<number> {
-    const values = await this.#expandAll(words);
-    this.status = 0;
-    for (const value of values) {
-      await this.#tick();
-      this.variables.set(name, value);
-      if (await this.#loop(body)) break;
-    }
-    return this.status;
-  }
-
-  async #case({ word, arms }: Extract<Command, { type: 'case' }>): Promise<number> {
-    const value = await this.#guarded(() => expandText(word, this.context()));
-    let status = 0;
-    let matches = false;
-    for (const { patterns, body, terminator } of arms) {
-      for (const pattern of patterns)
-        matches ||= globExpression(await expandPattern(pattern, this.context()), this.patternFlags).test(value);
-      if (!matches) continue;
-      status = body.type === 'list' && body.items.length === 0 ? 0 : await this.run(body);
-      if (terminator === ';;') break;
-      matches = terminator === ';&';
-    }
-    return (this.status = status);
   }
 
   /** Expansion that fails ends a script. */
-  async #guarded<T>(expansion: () => Promise<T>): Promise<T> {
+  async guarded<T>(expansion: () => Promise<T>): Promise<T> {
     try {
-      return await expansion();
+      const result = await expansion();
+      this.position.endExpansion();
+      return result;
     } catch (error) {
       if (!(error instanceof ExpansionError || error instanceof ArithmeticError)) throw error;
       this.complain(`${this.prefix}${expansionWords(error, this.flavor)}`);
@@ -468,8 +483,8 @@ export class Shell {
     }
   }
 
-  #expandAll(words: readonly string[]): Promise<string[]> {
-    return this.#guarded(async () => {
+  expandAll(words: readonly string[]): Promise<string[]> {
+    return this.guarded(async () => {
       const all: string[] = [];
       let size = 0;
       for (const word of words) {
@@ -481,40 +496,36 @@ export class Shell {
         size += sizeOf(fields);
         if (size < 65_536) continue;
         this.process.reserve(size);
-        await this.#tick();
+        await this.tick();
       }
       return all;
     });
   }
 
-  async #withSubstitutions(command: Extract<Command, { type: 'simple' }>): Promise<number> {
-    const substitutions = new ProcessSubstitutions(this);
-    try {
-      const words: string[] = [];
-      for (const word of command.words) words.push(isProcessSubstitution(word) ? await substitutions.open(word) : word);
-      return await this.#simple({ ...command, words });
-    } finally {
-      await substitutions.close();
+  async #simple(command: Extract<Command, { type: 'simple' }>, frame: Frame): Promise<number> {
+    if (frame.at === SIMPLE.waiting) {
+      await this.tick();
+      this.line = command.line;
+      this.substituted = 0;
+      frame.at = SIMPLE.expanding;
     }
-  }
-
-  async #simple(command: Extract<Command, { type: 'simple' }>): Promise<number> {
-    await this.#tick();
-    this.line = command.line;
-    this.substituted = 0;
-    const words = await this.#expandAll(command.words);
-    const assignments: [string, string][] = [];
-    for (const [target, word] of command.assignments)
-      await this.#guarded(async () => {
+    const words = (frame.words ??= await this.expandAll(command.words));
+    for (const [target, word] of command.assignments.slice(frame.assignments?.length))
+      await this.guarded(async () => {
         const name = target.includes('[') ? await expandText(target, this.context()) : target;
         const value = await this.#expandValue(word);
-        assignments.push(this.#assignment(name, value));
+        const assignment = this.#assignment(name, value);
         if (words.length === 0) await assignValue(this, name, value);
+        frame.assignments = [...(frame.assignments ?? []), assignment];
       });
-    if (this.options.trace && (words.length > 0 || assignments.length > 0))
+    const { assignments = [] } = frame;
+    if (frame.at === SIMPLE.expanding && this.options.trace && (words.length > 0 || assignments.length > 0)) {
       this.complain(
         `${await expandText(this.variables.get('PS4') ?? '+ ', this.context())}${[...assignments.map(([name, value]) => `${name}=${value.replace(ARRAY_LITERAL, '')}`), ...words.map((word) => traced(word, this.flavor))].join(' ')}`,
       );
+      this.position.endExpansion();
+    }
+    frame.at = SIMPLE.running;
     if (words.length === 0) {
       const status = this.substituted;
       return this.#withRedirections(command.redirections, async () => (this.status = status));
@@ -561,20 +572,23 @@ export class Shell {
     if (this.options.allExport) this.variables.mark(name, { exported: true });
   }
 
-  async execute(words: string[], assignments: readonly (readonly [string, string])[] = []): Promise<number> {
+  async execute(words: readonly string[], assignments: readonly (readonly [string, string])[] = []): Promise<number> {
     const [name = '', ...args] = words;
-    const own = this.functions.get(name);
+    const frame = this.position.current;
+    const own = frame.body ?? this.functions.get(name);
     // A person's ^C and ^Z must reach the sleep alone: there it is a program.
     const builtin = own || (name === 'sleep' && this.interactive) ? undefined : builtinOf(this.flavor, name);
     if (!own && !builtin)
       return this.spawn(words, this.variables.exported({ PWD: this.cwd, ...Object.fromEntries(assignments) }));
-    const before = assignments.map(([key]): [string, string | undefined] => [key, this.variables.get(key)]);
-    for (const [key, value] of assignments) this.assign(key, value);
+    if (assignments.length > 0 && !frame.hidden) {
+      frame.hidden = assignments.map(([key]) => [key, this.variables.get(key) ?? null]);
+      for (const [key, value] of assignments) this.assign(key, value);
+    }
     // Endless recursion, through functions, eval or source, runs out of memory.
-    const frame = FRAME_BYTES + sizeOf(args);
-    this.process.retain(frame);
+    const callBytes = FRAME_BYTES + sizeOf(args);
+    this.process.retain(callBytes);
     try {
-      return own ? await this.#call(name, own, args) : await builtin!(this, args);
+      return own ? await this.#call(name, own, args, frame) : await builtin!(this, args);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       this.complain(
@@ -585,15 +599,16 @@ export class Shell {
       );
       return 1;
     } finally {
-      this.process.retain(-frame);
-      if (!SPECIAL.has(name)) for (const [key, value] of before) this.variables.restore(key, value);
+      this.process.retain(-callBytes);
+      if (!SPECIAL.has(name))
+        for (const [key, value] of frame.hidden ?? []) this.variables.restore(key, value ?? undefined);
     }
   }
 
   /** Runs a program and waits for it. */
   async spawn(words: readonly string[], env: Record<string, string>): Promise<number> {
     try {
-      const child = this.process.world.spawn(words, {
+      const child = (this.position.current.child ??= this.process.world.spawn(words, {
         env,
         cwd: this.cwd,
         stdin: this.input,
@@ -603,7 +618,7 @@ export class Shell {
         tty: this.descriptors.get(1)?.tty ?? false,
         background: this.process.background,
         descriptors: new Map([...this.descriptors].filter(([number]) => number > 2)),
-      });
+      }));
       const code = await inForeground(this, child.exited, words.join(' '));
       if (this.process.ended) throw new ProcessExit(137);
       const signal = child.endedBy;
@@ -636,9 +651,13 @@ export class Shell {
       return this.run(command);
     if (only.words.some(isProcessSubstitution)) return this.run(command);
     this.line = only.line;
-    const words = await this.#expandAll(only.words);
-    if (this.options.trace) this.complain(`+ ${words.map((word) => traced(word, this.flavor)).join(' ')}`);
-    return this.#withRedirections(only.redirections, () => this.become(words));
+    return this.position.within(async (frame) => {
+      const isExpanded = frame.words !== undefined;
+      const words = (frame.words ??= await this.expandAll(only.words));
+      if (this.options.trace && !isExpanded)
+        this.complain(`+ ${words.map((word) => traced(word, this.flavor)).join(' ')}`);
+      return this.#withRedirections(only.redirections, () => this.become(words));
+    });
   }
 
   async #exec(words: string[], redirections: readonly Redirection[]): Promise<number> {
@@ -658,13 +677,16 @@ export class Shell {
     const env = this.variables.exported({ PWD: this.cwd });
     if (!this.ownsProcess) return this.spawn(words, env);
     try {
-      return await this.process.become(words, {
+      const status = await this.process.become(words, {
         env,
         cwd: this.cwd,
         stdin: this.input,
         stdout: this.output,
         stderr: this.errors,
       });
+      // The shell was gone from the moment that the program began.
+      this.traps.set('EXIT', undefined);
+      return status;
     } catch (error) {
       if (!(error instanceof CommandNotFound)) throw error;
       const { text, status } = notFound(this.flavor, this.place, `${who}${error.command}`, error.reason);
@@ -673,11 +695,14 @@ export class Shell {
     }
   }
 
-  async #call(name: string, body: Command, args: string[]): Promise<number> {
-    const outer = this.parameters;
-    this.parameters = args;
-    this.variables.enterFunction();
-    this.frames.push({ name, source: this.frames.at(-1)?.source ?? this.name });
+  async #call(name: string, body: Command, args: string[], frame: Frame): Promise<number> {
+    if (!frame.body) {
+      frame.body = body;
+      frame.outerParameters = this.parameters;
+      this.parameters = args;
+      this.variables.enterFunction();
+      this.frames.push({ name, source: this.frames.at(-1)?.source ?? this.name });
+    }
     try {
       return await this.run(body);
     } catch (error) {
@@ -686,7 +711,7 @@ export class Shell {
     } finally {
       this.variables.leaveFunction();
       this.frames.pop();
-      this.parameters = outer;
+      this.parameters = frame.outerParameters!;
     }
   }
 
@@ -696,9 +721,14 @@ export class Shell {
     isSpecial = false,
   ): Promise<number> {
     if (redirections.length === 0) return body();
-    const before = this.descriptors;
-    this.descriptors = new Map(before);
+    const frame = this.position.current;
+    if (!frame.outerDescriptors) {
+      frame.outerDescriptors = this.descriptors;
+      this.descriptors = new Map(this.descriptors);
+    }
+    const before = frame.outerDescriptors;
     try {
+      if (frame.readers) return this.status;
       const status = await redirect(this, redirections);
       if (status !== 0) {
         if (isSpecial && !this.interactive) throw new ProcessExit(2);
@@ -711,7 +741,7 @@ export class Shell {
       );
       this.descriptors = restored(this.descriptors, before);
       // The reader shares this process, and would be cut off by its end.
-      for (const { finished } of opened) await finished;
+      for (const { finished } of (frame.readers ??= opened)) await finished;
     }
   }
 
@@ -730,12 +760,21 @@ export class Shell {
     return typeof result === 'number' ? result : (result[result.length - 1] ?? 0);
   }
 
-  async #runTraps(): Promise<void> {
-    for (const action of this.traps.take()) {
-      const { status } = this;
-      await this.runScript(action);
-      this.status = status;
-    }
+  /** On the way back to its position, a shell enters only the trap that it was in. */
+  get #hasTrapToRun(): boolean {
+    const { restored } = this.position;
+    return restored ? restored.isTrap === true : this.traps.isPending;
+  }
+
+  #runTraps(): Promise<void> {
+    return this.position.within(async (frame) => {
+      frame.isTrap = true;
+      const status = (frame.status ??= this.status);
+      for (frame.text ??= this.traps.take(); frame.text !== undefined; frame.text = this.traps.take()) {
+        await this.runScript(frame.text);
+        this.status = status;
+      }
+    });
   }
 
   changeDirectory(path: string): void {
@@ -743,6 +782,3 @@ export class Shell {
     this.process.cwd = this.cwd;
   }
 }
-
-export const EMPTY: Input = { read: async () => undefined, unread: () => {} };
-const NOWHERE: Output = { write: () => true, end: () => {} };

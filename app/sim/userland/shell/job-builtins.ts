@@ -24,6 +24,7 @@ export const jobBuiltins: Readonly<Record<string, Builtin>> = {
     for (const arg of args) {
       const job = find(shell, arg);
       status = job ? await shell.waitFor([job.process]) : 127;
+      if (job?.process.ended) job.isReported = true;
       const signal = job?.process.endedBy;
       if (signal && SIGNAL_TEXTS[signal] && !shell.interactive && shell.flavor !== 'bash')
         shell.complain(SIGNAL_TEXTS[signal]);

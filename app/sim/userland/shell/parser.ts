@@ -78,6 +78,16 @@ export function parse(text: string, flavor: Flavor = 'bash'): Command {
   return list;
 }
 
+/** In `a && b &`, both commands are the job. */
+function backgroundWholeChain(items: { command: Command; then: Separator }[]): void {
+  let first = items.length - 1;
+  while (items[first - 1]?.then === '&&' || items[first - 1]?.then === '||') first--;
+  if (first === items.length - 1) return;
+  const chain = items.splice(first);
+  chain.at(-1)!.then = ';';
+  items.push({ command: { type: 'list', items: chain }, then: '&' });
+}
+
 class Parser {
   readonly #tokens: readonly Token[];
   readonly #flavor: Flavor;
@@ -104,6 +114,7 @@ class Parser {
       if (separator.type === 'operator' && ['&&', '||', '&', ';'].includes(separator.text)) {
         this.#at++;
         items.push({ command, then: separator.text as Separator });
+        if (separator.text === '&') backgroundWholeChain(items);
         if (separator.text === '&&' || separator.text === '||') {
           this.#skipNewlines();
           if (this.#peek().type === 'end') throw this.#unexpected();

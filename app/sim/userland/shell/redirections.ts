@@ -2,21 +2,24 @@ import { noteRead, openToWrite } from '../../linux/processes/authorship.ts';
 import { isFifo, readFifo, writeFifo } from '../../linux/filesystem/fifo.ts';
 import type { SocketNode } from '../../linux/filesystem/inode.ts';
 import { FileError } from '../../linux/filesystem/filesystem.ts';
-import { FileOutput, filled, openInput, type Descriptor } from './descriptors.ts';
+import { fifoPaths, FileOutput, openInput, type Descriptor } from './descriptors.ts';
 import { expandQuoted, expandText } from './expansion.ts';
 import { complaintPrefix, redirectionFailed } from './flavor.ts';
 import type { Shell } from './interpreter.ts';
 import type { Redirection } from './parser.ts';
 import { openSocket, socketOf } from './sockets.ts';
-import { BytePipe } from '../../machinery/streams.ts';
+import { ShellPipe } from './pipes.ts';
+import { startSideScript } from './side-scripts.ts';
 import { NotSimulatedError } from '../../linux/processes/not-simulated.ts';
 
 const encoder = new TextEncoder();
 
 /** Changes the shell's descriptors; returns a status other than 0, with a complaint, when one cannot be opened. */
 export async function redirect(shell: Shell, redirections: readonly Redirection[]): Promise<number> {
-  for (const redirection of redirections) {
-    const status = await one(shell, redirection);
+  const frame = shell.position.current;
+  for (frame.redirected ??= 0; frame.redirected < redirections.length; frame.redirected++) {
+    const status = await one(shell, redirections[frame.redirected]!);
+    shell.position.endExpansion();
     if (status !== 0) return status;
   }
   return 0;
@@ -26,15 +29,15 @@ async function one(shell: Shell, { descriptor, operator, target, hereDocument }:
   const context = shell.context();
   if (operator === '<<') {
     const body = hereDocument!.literal ? hereDocument!.body : await expandQuoted(hereDocument!.body, context, true);
-    shell.descriptors.set(descriptor, { input: filled(encoder.encode(body)) });
+    shell.descriptors.set(descriptor, { input: ShellPipe.filled(encoder.encode(body)) });
     return 0;
   }
-  if (operator === '<' && target.startsWith('<(')) return readFromScript(shell, descriptor, target.slice(2, -1));
-  if (/^>>?$/.test(operator) && target.startsWith('>(')) return writeToScript(shell, descriptor, target.slice(2, -1));
+  if (operator === '<' && target.startsWith('<(')) return startSideScript(shell, descriptor, target);
+  if (/^>>?$/.test(operator) && target.startsWith('>(')) return startSideScript(shell, descriptor, target);
   if (/^[<>]\(/.test(target)) throw new NotSimulatedError('syntax', `${operator} with a process substitution`);
   const text = await expandText(target, context);
   if (operator === '<<<') {
-    shell.descriptors.set(descriptor, { input: filled(encoder.encode(`${text}\n`)) });
+    shell.descriptors.set(descriptor, { input: ShellPipe.filled(encoder.encode(`${text}\n`)) });
     return 0;
   }
   if (operator === '>&' || operator === '<&') {
@@ -45,32 +48,8 @@ async function one(shell: Shell, { descriptor, operator, target, hereDocument }:
   const socket = socketOf(shell, text);
   if (socket) return openSocket(shell, descriptor, text, socket);
   const pipe = operator === '<' ? undefined : shell.process.world.files.find(shell.resolve(text));
-  if (isFifo(pipe)) return openFifo(shell, descriptor, operator, pipe);
+  if (isFifo(pipe)) return openFifo(shell, descriptor, operator, pipe, shell.resolve(text));
   return openOne(shell, descriptor, operator, text);
-}
-
-/** `< <(script)` */
-function readFromScript(shell: Shell, descriptor: number, script: string): number {
-  const pipe = new BytePipe();
-  const running = shell.subshell((inner) => {
-    inner.descriptors.set(1, { output: pipe });
-    return inner.runScript(script);
-  });
-  void shell.process.contain(running.then(() => pipe.end()));
-  shell.descriptors.set(descriptor, { input: pipe, close: () => pipe.abandon() });
-  return 0;
-}
-
-/** `> >(script)` */
-function writeToScript(shell: Shell, descriptor: number, script: string): number {
-  const pipe = new BytePipe();
-  const running = shell.subshell((inner) => {
-    inner.descriptors.set(0, { input: pipe });
-    return inner.runScript(script);
-  });
-  const finished = shell.process.contain(running.then(() => pipe.abandon()));
-  shell.descriptors.set(descriptor, { output: pipe, close: () => pipe.end(), finished });
-  return 0;
 }
 
 /** To open a pipe takes until somebody opens its other end; for both at once nobody is waited for. */
@@ -79,13 +58,15 @@ async function openFifo(
   descriptor: number,
   operator: Redirection['operator'],
   node: SocketNode,
+  path: string,
 ): Promise<number> {
   const input = operator === '<>' ? readFifo(node) : undefined;
   const { output, opened } = writeFifo(node);
   const close = (): void => output.end();
   void shell.process.exited.then(close);
-  shell.descriptors.set(descriptor, { ...(input ? { input } : {}), output, close });
   if (opened) await shell.traps.interruptible(opened);
+  for (const end of input ? [input, output] : [output]) fifoPaths.set(end, path);
+  shell.descriptors.set(descriptor, { ...(input ? { input } : {}), output, close });
   return 0;
 }
 
@@ -107,7 +88,7 @@ function duplicate(shell: Shell, descriptor: number, text: string): number {
 function openBoth(shell: Shell, path: string, how: 'truncate' | 'append'): number {
   const status = attempt(shell, 'create', path, (): void => {
     const output: Descriptor = {
-      output: new FileOutput(openToWrite(shell.process, shell.resolve(path), how)),
+      output: new FileOutput(openToWrite(shell.process, shell.resolve(path), how), shell.resolve(path)),
     };
     shell.descriptors.set(1, output);
     shell.descriptors.set(2, output);
@@ -134,6 +115,7 @@ function openOne(shell: Shell, descriptor: number, operator: Redirection['operat
     if (stream) return void shell.descriptors.set(descriptor, stream);
     const output = new FileOutput(
       openToWrite(shell.process, full, operator === '>>' ? 'append' : operator === '<>' ? 'keep' : 'truncate'),
+      full,
     );
     shell.descriptors.set(descriptor, operator === '<>' ? { input: openInput(files, full), output } : { output });
   });

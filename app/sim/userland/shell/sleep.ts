@@ -1,3 +1,4 @@
+import { Deadline } from '../../linux/processes/deadline.ts';
 import { ProcessExit } from '../../linux/processes/process.ts';
 import { durationOf } from '../tools/duration.ts';
 import type { Shell } from './interpreter.ts';
@@ -14,13 +15,12 @@ export async function sleep(shell: Shell, args: readonly string[]): Promise<numb
     shell.complain(`${shell.name}: invalid number '${args[bad]}'`);
     throw new ProcessExit(1);
   }
-  await shell.traps.interruptible(
-    shell.process.sleep(
-      Math.min(
-        seconds.reduce((sum, one) => sum + one, 0),
-        1e9,
-      ) * 1000,
-    ),
-  );
+  const total = seconds.reduce((sum, one) => sum + one, 0);
+  await shell.traps.interruptible(sleepInFrame(shell, Math.min(total, 1e9) * 1000));
   return 0;
+}
+
+/** A built-in's wait, of which only the rest is left after reopening. */
+export function sleepInFrame({ process, position }: Shell, milliseconds: number): Promise<void> {
+  return process.sleep((position.current.deadline ??= new Deadline(milliseconds)).run(process));
 }

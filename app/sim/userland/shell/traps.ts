@@ -5,7 +5,8 @@ import { SIGNAL_NUMBERS, type Signal } from '../../linux/processes/signals.ts';
 export class Traps {
   readonly actions = new Map<Signal | 'EXIT', string>();
   readonly #process: Process;
-  readonly #pending: Signal[] = [];
+  /** Those that have come, and whose actions have not begun. */
+  readonly pending: Signal[] = [];
   #wake: (() => void) | undefined;
 
   constructor(process: Process) {
@@ -13,7 +14,7 @@ export class Traps {
   }
 
   get isPending(): boolean {
-    return this.#pending.length > 0;
+    return this.pending.length > 0;
   }
 
   set(signal: Signal | 'EXIT', action: string | undefined): void {
@@ -23,23 +24,24 @@ export class Traps {
     if (action === undefined) return this.#process.clearSignal(signal);
     if (action === '') return this.#process.ignoreSignal(signal);
     this.#process.onSignal(signal, () => {
-      this.#pending.push(signal);
+      this.pending.push(signal);
       this.#wake?.();
     });
   }
 
-  /** The actions of signals that came, in order. */
-  *take(): Generator<string> {
-    for (let signal = this.#pending.shift(); signal; signal = this.#pending.shift()) {
+  /** The action of the next signal that came. */
+  take(): string | undefined {
+    for (let signal = this.pending.shift(); signal; signal = this.pending.shift()) {
       const action = this.actions.get(signal);
-      if (action) yield action;
+      if (action) return action;
     }
+    return undefined;
   }
 
   /** Waits for something; a trapped signal ends the wait. Returns its number and 128, or what was waited for. */
   async interruptible<T>(waiting: Promise<T>): Promise<T | number> {
     const interrupted = new Promise<number>((resolve) => {
-      this.#wake = () => resolve(128 + SIGNAL_NUMBERS[this.#pending[this.#pending.length - 1]!]);
+      this.#wake = () => resolve(128 + SIGNAL_NUMBERS[this.pending[this.pending.length - 1]!]);
       if (this.isPending) this.#wake();
     });
     try {

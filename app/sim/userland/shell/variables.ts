@@ -4,7 +4,7 @@ import type { SharedVariables } from '../../machinery/shared-variables.ts';
 import { billSteps } from '../../linux/processes/step-budget.ts';
 import { ShellArray } from './bash/array.ts';
 
-interface Variable {
+export interface Variable {
   value: string | undefined;
   exported: boolean;
   readOnly: boolean;
@@ -13,7 +13,11 @@ interface Variable {
   array?: ShellArray;
 }
 
+/** By name. Undefined: it is not set. */
+export type Scope = Map<string, Variable | undefined>;
+
 const BUCKETS = 39;
+const DEFAULT_IFS = ' \t\n';
 
 /** Programs get their environment in the order of the shell's table. models dash src/var.c: hashvar */
 function bucketOf(name: string): number {
@@ -25,7 +29,8 @@ function bucketOf(name: string): number {
 /** A shell's variables, with the scopes of functions. */
 export class Variables {
   readonly #all = new Map<string, Variable>();
-  readonly #scopes: Map<string, Variable | undefined>[] = [];
+  /** For each function in progress, what its local variables hide. */
+  readonly scopes: Scope[] = [];
   /** A shared variable moves into `#all` when it is first used, and is hidden here from then on. */
   readonly #shared: SharedVariables | undefined;
   readonly #hidden: Set<string>;
@@ -35,7 +40,7 @@ export class Variables {
     this.#shared = shared;
     this.#hidden = new Set(shared && [...(hidden ?? []), ...Object.keys(own)]);
     for (const [name, value] of Object.entries(own)) this.#all.set(name, { value, exported: true, readOnly: false });
-    if (!this.#all.has('IFS')) this.#all.set('IFS', { value: ' \t\n', exported: false, readOnly: false });
+    if (!this.#all.has('IFS')) this.#all.set('IFS', { value: DEFAULT_IFS, exported: false, readOnly: false });
   }
 
   #find(name: string): Variable | undefined {
@@ -56,12 +61,33 @@ export class Variables {
   /** Characters held, including values that local variables hide. */
   get size(): number {
     let size = 0;
-    for (const scope of [this.#all, ...this.#scopes]) {
+    for (const scope of [this.#all, ...this.scopes]) {
       billSteps(4 * (scope.size + 1));
       for (const [name, variable] of scope)
         size += 32 + name.length + (variable?.value?.length ?? 0) + (variable?.array?.size ?? 0);
     }
     return size;
+  }
+
+  /** All in which they differ from those of a new shell with this environment. */
+  changesSince(environment: Readonly<Record<string, string>>): Scope {
+    const changes: Scope = new Map();
+    for (const [name, variable] of this.#all) {
+      const { value, exported, readOnly, integer, array } = variable;
+      const initial = exported ? environment[name] : name === 'IFS' && !(name in environment) && DEFAULT_IFS;
+      if (value === undefined || value !== initial || readOnly || integer || array) changes.set(name, variable);
+    }
+    for (const name in partsOf(environment).own) if (!this.#all.has(name)) changes.set(name, undefined);
+    for (const name of [...this.#hidden, 'IFS']) if (!this.#all.has(name)) changes.set(name, undefined);
+    return changes;
+  }
+
+  apply(changes: Scope): void {
+    for (const [name, variable] of changes) {
+      if (this.#shared) this.#hidden.add(name);
+      if (variable) this.#all.set(name, variable);
+      else this.#all.delete(name);
+    }
   }
 
   copy(): Variables {
@@ -70,7 +96,7 @@ export class Variables {
     for (const [name, variable] of this.#all)
       copy.#all.set(name, { ...variable, ...(variable.array && { array: variable.array.copy() }) });
     // A subshell of a function may declare local variables too.
-    if (this.#scopes.length > 0) copy.enterFunction();
+    if (this.scopes.length > 0) copy.enterFunction();
     return copy;
   }
 
@@ -145,19 +171,16 @@ export class Variables {
   }
 
   enterFunction(): void {
-    this.#scopes.push(new Map());
+    this.scopes.push(new Map());
   }
 
   leaveFunction(): void {
-    for (const [name, variable] of this.#scopes.pop() ?? []) {
-      if (variable) this.#all.set(name, variable);
-      else this.#all.delete(name);
-    }
+    this.apply(this.scopes.pop() ?? new Map());
   }
 
   /** False outside of functions. */
   makeLocal(name: string, startsUnset = false): boolean {
-    const scope = this.#scopes[this.#scopes.length - 1];
+    const scope = this.scopes[this.scopes.length - 1];
     if (!scope) return false;
     const known = this.#find(name);
     if (scope.has(name)) return true;

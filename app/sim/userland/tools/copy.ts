@@ -1,7 +1,7 @@
 import { baseOf, FileError, join } from '../../linux/filesystem/filesystem.ts';
 import { normalize } from '../../linux/filesystem/path.ts';
 import type { Process } from '../../linux/processes/process.ts';
-import { openUnlessRepeated } from '../../linux/processes/resumed-start.ts';
+import { openUnlessRepeated } from '../../linux/processes/repeated-start.ts';
 import { agrees, guarded, lastOf, missing, there } from './file-operation.ts';
 import { isBusybox, isDirectory, resolvePath, toolName } from './input.ts';
 import { tool } from './options.ts';

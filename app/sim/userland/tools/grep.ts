@@ -153,8 +153,9 @@ async function searchIn(process: Process, { name, input }: NamedInput, search: S
   const { flags, withNames, expression } = search;
   const shownName = name === '-' ? '(standard input)' : name;
   const needsOne = flags.has('q') || flags.has('l') || flags.has('L');
-  let count = 0;
-  let number = 0;
+  // What has come through a pipe does not come again after reopening.
+  const keepsCounts = input.keepReadWhile !== undefined && input === process.stdin;
+  let [count, number] = (keepsCounts && process.progress.state<readonly [number, number]>()) || [0, 0];
   let lastShown: number | undefined;
   let after = 0;
   let isBinary = false;
@@ -162,6 +163,7 @@ async function searchIn(process: Process, { name, input }: NamedInput, search: S
   const show = (line: string, at: number, mark: string): void => {
     if (search.hasContext && search.hasPrinted && lastShown !== at - 1) process.print('--\n');
     [lastShown, search.hasPrinted] = [at, true];
+    if (keepsCounts) process.progress.saveLater(() => [count, number]);
     const prefix = `${withNames ? `${shownName}${mark}` : ''}${flags.has('n') ? `${at}${mark}` : ''}`;
     if (!flags.has('o')) return process.print(`${prefix}${line}\n`);
     expression.lastIndex = 0;

@@ -399,21 +399,22 @@ const timeout = tool(
         signal: signalName(value('s') ?? 'TERM') ?? 'SIGTERM',
         ...(value('k') === undefined ? {} : { killAfterMs: durationOf(value('k')!) * 1000 }),
       });
-    let timedOut = false;
+    const { progress } = process;
+    const hasTimedOut = (): boolean => progress.state() === 'timed-out';
     const code = await runRest(process, words, {
       onStart: (child) => {
-        const timer = process.world.clock.schedule(milliseconds, () => {
-          timedOut = true;
+        if (hasTimedOut()) return;
+        const timer = process.world.clock.schedule(progress.restOf(milliseconds), () => {
+          progress.save('timed-out');
           child.kill(signalName(value('s') ?? 'TERM') ?? 'SIGTERM');
-          if (value('k') !== undefined)
-            process.world.clock.schedule(durationOf(value('k')!) * 1000, () => child.kill('SIGKILL'));
+          if (value('k') !== undefined) child.progress.setAlarm(durationOf(value('k')!) * 1000, 'SIGKILL');
         });
         void child.exited.then(() => timer.dispose());
       },
     });
     // What cannot be told to end takes its watcher along.
-    if (timedOut && signalName(value('s') ?? 'TERM') === 'SIGKILL') process.kill('SIGKILL');
-    return timedOut ? 124 : code;
+    if (hasTimedOut() && signalName(value('s') ?? 'TERM') === 'SIGKILL') process.kill('SIGKILL');
+    return hasTimedOut() ? 124 : code;
   },
   {},
   { stopAtFirst: true },
@@ -426,11 +427,8 @@ async function becomeUntil(
   milliseconds: number,
   { signal, killAfterMs }: { signal: Signal; killAfterMs?: number },
 ): Promise<number> {
-  const { clock } = process.world;
-  const timers = [clock.schedule(milliseconds, () => process.kill(signal, false))];
-  if (killAfterMs !== undefined)
-    timers.push(clock.schedule(milliseconds + killAfterMs, () => process.kill('SIGKILL', false)));
-  void process.exited.then(() => timers.forEach((timer) => timer.dispose()));
+  process.progress.setAlarm(milliseconds, signal);
+  if (killAfterMs !== undefined) process.progress.setAlarm(milliseconds + killAfterMs, 'SIGKILL');
   try {
     return await process.become(words, process);
   } catch (error) {
@@ -439,7 +437,7 @@ async function becomeUntil(
 }
 
 const time: Program = async (process) => {
-  const startedAt = process.world.clock.now();
+  const { startedAt } = process;
   const code = await runRest(
     process,
     process.argv.slice(1).filter((arg, index) => !(index === 0 && arg === '-p')),
@@ -463,6 +461,11 @@ const watch = tool(
     const seconds = Math.max(0.1, Number(value('n') ?? 2));
     if (Number.isNaN(seconds)) return misused(process, `failed to parse argument: '${value('n')}'`);
     if (args.length === 0) return misused(process, 'no command');
+    const pause = async (): Promise<void> => {
+      await process.sleep(process.progress.restOf(seconds * 1000));
+      process.progress.deadline = undefined;
+    };
+    if (process.progress.deadline) await pause();
     for (;;) {
       if (process.tty) process.print('\u001b[H\u001b[J');
       if (!flags.has('t'))
@@ -470,7 +473,7 @@ const watch = tool(
           `Every ${seconds.toFixed(1)}s: ${args.join(' ')}${' '.repeat(Math.max(1, 50 - args.join(' ').length))}${unixTime(shownTime(process))}\n\n`,
         );
       await runRest(process, ['sh', '-c', args.join(' ')]);
-      await process.sleep(seconds * 1000);
+      await pause();
     }
   },
   { interval: 'n', 'no-title': 't' },
@@ -543,7 +546,7 @@ const sleep: Program = async (process) => {
     await process.exited;
     throw new ProcessExit(137);
   }
-  await process.sleep(seconds * 1000);
+  await process.sleep(process.progress.restOf(seconds * 1000));
   return 0;
 };
 

@@ -7,7 +7,7 @@ import { ControlFlow, SET_LETTERS, SET_NAMES } from '../shell/builtins.ts';
 import { completions } from '../shell/completion.ts';
 import { prompt, syntaxError, type Flavor } from '../shell/flavor.ts';
 import { jobLine, refusesExit } from '../shell/foreground.ts';
-import { Shell } from '../shell/interpreter.ts';
+import { Shell, type Script } from '../shell/interpreter.ts';
 import { userName } from './accounts.ts';
 import { isBusybox, readInputs, readLine } from './input.ts';
 import { NotSimulatedError, reportNotSimulated } from '../../linux/processes/not-simulated.ts';
@@ -37,9 +37,26 @@ const sh: Program = async (process) => {
   shell.parameters = args;
   // In `… | sh` at a prompt, only the output is the terminal.
   const isPiped = process.parent?.terminal !== undefined && process.stdin !== process.parent.stdin;
-  if ((process.tty && !isPiped) || letters.has('i')) return interactive(process, shell);
-  return shell.runToEnd(() => fromInput(shell));
+  return runShell(shell, { type: (process.tty && !isPiped) || letters.has('i') ? 'prompt' : 'input' });
 };
+
+/** The life of a process's shell, from its beginning or from its restored position. */
+export function runShell(shell: Shell, script: Script): Promise<number> {
+  shell.script = script;
+  shell.process.progress.shell = shell;
+  switch (script.type) {
+    case 'argument':
+      return fromArgument(shell, script.text);
+    case 'file':
+      return shell.runToEnd(() => shell.runScript(script.text));
+    case 'input':
+      return shell.runToEnd(() => fromInput(shell));
+    case 'prompt':
+      return interactive(shell.process, shell);
+    case 'job':
+      return shell.runJob(script.command);
+  }
+}
 
 /** Takes the options off `args`, and applies those of `set`. @returns the other letters */
 function readOptions(shell: Shell, args: string[]): Set<string> {
@@ -82,6 +99,10 @@ async function command(process: Process, shell: Shell, args: readonly string[]):
   }
   if (zero !== undefined) shell.name = zero;
   shell.parameters = parameters;
+  return runShell(shell, { type: 'argument', text: script });
+}
+
+function fromArgument(shell: Shell, script: string): Promise<number> {
   let parsed: Command | undefined;
   try {
     parsed = parse(script, shell.flavor);
@@ -99,7 +120,7 @@ async function file(shell: Shell, args: readonly string[]): Promise<number> {
     beforeScript(shell.process, shell.resolve(name), text);
     shell.name = name;
     shell.frames.push({ name: 'main', source: name });
-    return await shell.runToEnd(() => shell.runScript(text.replace(/^#![^\n]*/, '')));
+    return await runShell(shell, { type: 'file', text: text.replace(/^#![^\n]*/, '') });
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     shell.complain(
@@ -115,18 +136,23 @@ async function file(shell: Shell, args: readonly string[]): Promise<number> {
 
 /** Reads as much as makes a whole command, runs it, and reads on. */
 async function fromInput(shell: Shell): Promise<number> {
-  let pending = '';
+  const frame = shell.position.current;
   for (;;) {
-    const line = await readLine(shell.input);
-    if (line === undefined) return pending === '' ? shell.status : shell.runScript(pending);
-    pending += `${line}\n`;
-    await shell.process.compute(0.02);
-    if (isWhole(pending, shell.flavor)) {
-      const script = pending;
-      pending = '';
-      await shell.runScript(script);
-      shell.line += script.split('\n').length - 1;
+    if (!frame.isInBody) {
+      const line = await readLine(shell.input);
+      if (line === undefined && !frame.text) return shell.status;
+      if (line !== undefined) {
+        frame.text = `${frame.text ?? ''}${line}\n`;
+        shell.process.world.noteProgress?.();
+      }
+      frame.isInBody = line === undefined || isWhole(frame.text!, shell.flavor);
+      await shell.process.compute(0.02);
+      if (!frame.isInBody) continue;
     }
+    await shell.runScript(frame.text!);
+    shell.line += frame.text!.split('\n').length - 1;
+    frame.text = undefined;
+    frame.isInBody = false;
   }
 }
 
@@ -173,8 +199,14 @@ async function interactive(process: Process, shell: Shell): Promise<number> {
   };
   return shell.runToEnd(async () => {
     const startupFile = `${shell.variables.get('HOME') ?? ''}/.bashrc`;
-    if (shell.flavor === 'bash' && isLearnersFile(process, startupFile))
-      await guarded(shell, world.files.readText(startupFile));
+    const frame = shell.position.current;
+    const runLines = async (text: string): Promise<void> => {
+      await guarded(shell, (frame.text = text));
+      frame.text = undefined;
+    };
+    if (frame.text !== undefined) await runLines(frame.text);
+    else if (shell.flavor === 'bash' && isLearnersFile(process, startupFile))
+      await runLines(world.files.readText(startupFile));
     for (;;) {
       for (const job of shell.jobs.filter((item) => item.process.ended)) {
         write(jobLine(shell, job));
@@ -202,7 +234,7 @@ async function interactive(process: Process, shell: Shell): Promise<number> {
       const hadWarned = shell.hasWarnedOfJobs;
       const reportEnd = script.trim() ? process.login?.reportCommand?.(world.hostname, script) : undefined;
       try {
-        await guarded(shell, script);
+        await runLines(script);
       } finally {
         reportEnd?.();
       }

@@ -496,7 +496,9 @@ export const systemTools: Readonly<Record<string, Program>> = {
     if (!flags.has('q')) process.print(`${name} is ${isOne ? '' : 'not '}a mountpoint\n`);
     return isOne ? 0 : isBusybox(process) ? 1 : 32;
   }),
-  usleep: noOptions(async (process) => (await process.sleep(Number(process.argv[1] ?? 0) / 1000), 0)),
+  usleep: noOptions(
+    async (process) => (await process.sleep(process.progress.restOf(Number(process.argv[1] ?? 0) / 1000)), 0),
+  ),
   hostid: noOptions((process) => (process.print('00000000\n'), 0)),
   clear: noOptions((process) => (process.print('\u001b[H\u001b[J'), 0)),
   reset: noOptions(() => 0),

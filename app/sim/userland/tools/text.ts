@@ -126,11 +126,12 @@ const head = withCount(
               .join(''),
           );
         } else {
-          let left = amount(text);
+          let left = (input === process.stdin && process.progress.state<number>()) || amount(text);
           if (left === 0) continue;
           for await (const { line, ended } of linesFrom(process, input)) {
             process.print(`${line}${ended ? '\n' : ''}`);
             if (--left <= 0) break;
+            if (input === process.stdin) process.progress.save(left);
           }
         }
       }
@@ -145,6 +146,7 @@ const tail = withCount(
     'n:c:fFqvs:',
     async (process, { flags, value, rest }) => {
       if (hasBadCount(process, value)) return 1;
+      if (process.progress.state()) return follow(process, rest, Number(value('s') ?? 1));
       const { inputs, failed } = openInputs(process, rest, (owner, name, error) =>
         isBusybox(owner) ? cannotOpen(owner, name, error) : `cannot open '${name}' for reading: ${error.message}`,
       );
@@ -184,15 +186,18 @@ const tail = withCount(
 /** Prints what is appended to files, looking every so many seconds. */
 async function follow(process: Process, names: readonly string[], seconds: number): Promise<never> {
   const path = (name: string): string => (name.startsWith('/') ? name : `${process.cwd}/${name}`);
-  const sizes = new Map(names.map((name) => [name, process.world.files.stat(path(name)).size]));
+  const { progress } = process;
+  let sizes = progress.state<readonly number[]>() ?? names.map((name) => process.world.files.stat(path(name)).size);
   for (;;) {
-    await process.sleep(Math.max(seconds || 1, 0.1) * 1_000);
-    for (const name of names) {
+    progress.save(sizes);
+    await process.sleep(progress.restOf(Math.max(seconds || 1, 0.1) * 1_000));
+    progress.deadline = undefined;
+    for (const [index, name] of names.entries()) {
       if (!process.world.files.exists(path(name))) continue;
       const { size } = process.world.files.stat(path(name));
-      const known = sizes.get(name)!;
+      const known = sizes[index]!;
       if (size > known) process.print(process.world.files.read(path(name)).slice(known));
-      sizes.set(name, size);
+      sizes = sizes.with(index, size);
     }
   }
 }
@@ -281,7 +286,8 @@ const tee = tool(
   async (process, { flags, rest }) => {
     if (flags.has('i')) process.ignoreSignal('SIGINT');
     const files: ReturnType<typeof openToWrite>[] = [];
-    const how = flags.has('a') ? 'append' : 'truncate';
+    // Once it has passed something on, it does not get that input again.
+    const how = flags.has('a') || process.progress.hasPrinted ? 'append' : 'truncate';
     let status = 0;
     for (const name of rest)
       status |= guarded(process, name, name, () => files.push(openToWrite(process, resolvePath(process, name), how)));

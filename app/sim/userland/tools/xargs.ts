@@ -40,16 +40,26 @@ function commandsOf(text: string, { flags, value, rest }: Options): string[][] {
   return (groups.length > 0 || flags.has('r') ? groups : [[]]).map((group) => [...command, ...group]);
 }
 
+interface Work {
+  /** Those that have not ended yet. */
+  readonly commands: readonly (readonly string[])[];
+  readonly status: number;
+}
+
 /** xargs(1). */
 export const xargs = tool(
   '0rtn:L:I:i::d:P:',
   async (process, options) => {
     if (!['n', 'L'].flatMap(options.values).every((count) => Number(count) >= 1))
       return misused(process, 'value for -n option should be >= 1');
-    const commands = commandsOf(await readAll(process), options).values();
-    const { world, env, cwd, stdout, stderr } = process;
+    const { world, env, cwd, stdout, stderr, progress } = process;
+    const earlier = progress.state<Work>();
+    const waiting = earlier?.commands ?? commandsOf(await readAll(process), options);
+    const commands = waiting.values();
+    const unfinished = new Set(waiting);
     const stdin = { read: (): Promise<undefined> => Promise.resolve(undefined) };
-    let status = 0;
+    let status = earlier?.status ?? 0;
+    progress.saveLater((): Work => ({ commands: [...unfinished], status }));
     const work = async (): Promise<void> => {
       for (const command of commands) {
         if (status > 123) return;
@@ -61,6 +71,7 @@ export const xargs = tool(
           process.error(`xargs: ${command[0]}: No such file or directory\n`);
           status = 127;
         }
+        unfinished.delete(command);
       }
     };
     // -P 0 means as many as possible.

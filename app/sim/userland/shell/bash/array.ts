@@ -9,6 +9,7 @@ export class ShellArray {
   /** Characters held, for the memory limit. */
   size = 0;
   nextIndex = 0;
+  #entries: readonly (readonly [key: string, value: string])[] | undefined;
 
   constructor(isAssociative = false) {
     this.isAssociative = isAssociative;
@@ -29,6 +30,7 @@ export class ShellArray {
     const before = this.get(key);
     this.size += value.length + (before === undefined ? ELEMENT_SIZE + key.length : -before.length);
     this.#elements.set(key, value);
+    this.#entries = undefined;
     if (!this.isAssociative) this.nextIndex = Math.max(this.nextIndex, Number(key) + 1);
   }
 
@@ -37,7 +39,13 @@ export class ShellArray {
     if (before === undefined) return;
     this.size -= ELEMENT_SIZE + key.length + before.length;
     this.#elements.delete(key);
+    this.#entries = undefined;
     if (!this.isAssociative) this.nextIndex = Number(this.keys().at(-1) ?? -1) + 1;
+  }
+
+  /** The same list until an element changes. */
+  get entries(): readonly (readonly [key: string, value: string])[] {
+    return (this.#entries ??= [...this.#elements]);
   }
 
   keys(): string[] {

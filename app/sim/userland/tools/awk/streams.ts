@@ -1,7 +1,7 @@
 import { BytePipe } from '../../../machinery/streams.ts';
 import { FileError, type OpenFile } from '../../../linux/filesystem/filesystem.ts';
 import type { Input, Process } from '../../../linux/processes/process.ts';
-import { EMPTY } from '../../shell/interpreter.ts';
+import { EMPTY } from '../../shell/descriptors.ts';
 import { isBusybox, openNamed, readAll, readLine, resolvePath, toolName } from '../input.ts';
 import { BoundedRegExp } from '../../patterns/bounded-regexp.ts';
 

@@ -37,7 +37,8 @@ export const httpd = tool(
   'fvp:h:',
   async (process, given) => {
     const home = resolvePath(process, given.value('h') ?? '.');
-    if (!process.world.files.isDirectory(home))
+    const { progress } = process;
+    if (!progress.state() && !process.world.files.isDirectory(home))
       return (process.error(`httpd: can't change directory to '${given.value('h')}': No such file or directory\n`), 1);
     const [, host = '', digits] = /^(?:(.*):)?(\d+)$/.exec(withPort(given.value('p') ?? '80')) ?? [];
     const port = Number(digits);
@@ -50,14 +51,16 @@ export const httpd = tool(
     if (!given.flags.has('f')) {
       // Without -f a child goes on alone.
       const { world, env, cwd, stdin, stdout, stderr } = process;
-      world.spawn(['/bin/httpd', '-f', ...process.argv.slice(1)], {
-        env,
-        cwd,
-        stdin,
-        stdout,
-        stderr,
-        background: true,
-      });
+      if (!progress.state())
+        world.spawn(['/bin/httpd', '-f', ...process.argv.slice(1)], {
+          env,
+          cwd,
+          stdin,
+          stdout,
+          stderr,
+          background: true,
+        });
+      progress.save('forked');
       await process.sleep(1);
       return 0;
     }
@@ -96,6 +99,7 @@ export const httpd = tool(
     } catch {
       return (process.error('httpd: bind: Address already in use\n'), 1);
     }
+    progress.save('serving');
     try {
       return await process.exited;
     } finally {

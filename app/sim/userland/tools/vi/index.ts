@@ -14,7 +14,7 @@ import { YAML_SETTINGS } from './settings.ts';
 import type { EditorFiles } from './state.ts';
 import type { ShellRequest } from './shell-commands.ts';
 import { BytePipe } from '../../../machinery/streams.ts';
-import { filled } from '../../shell/descriptors.ts';
+import { ShellPipe } from '../../shell/pipes.ts';
 
 /** The alternate screen, and bracketed paste. */
 const ENTER_SCREEN = `${ESCAPE}[?1049h${ESCAPE}[?2004h`;
@@ -103,7 +103,7 @@ async function runCommand(
   const { world, env, cwd } = process;
   const captured = receive && new BytePipe();
   const output = captured ?? process.stdout;
-  const stdin = input === undefined ? process.stdin : filled(Buffer.from(characters.widen(input)));
+  const stdin = input === undefined ? process.stdin : ShellPipe.filled(Buffer.from(characters.widen(input)));
   const shell = world.files.exists('/bin/bash') ? '/bin/bash' : '/bin/sh';
   const options = { env, cwd, stdin, stdout: output, stderr: output, tty: !captured, parent: process };
   const exited = world.spawn([shell, '-c', characters.widen(command)], options).exited;
