@@ -1,9 +1,10 @@
-// Proves that a learner who tries everything too early, amid scratch files, ends each step as its author does.
+// Proves that a learner who tries everything too early, amid scratch files, and often leaves, ends each step as its author does.
 import type { Step } from '../../../contracts/lab/index.ts';
 import type { LoadedChapter } from '../../../course/index.ts';
 import type { Bench } from '../bench.ts';
 import { amidClutter, clutterFor, type ClutterFile } from './clutter.ts';
 import { colouredObjects, type Coloured } from './colours.ts';
+import { leaveAndReturn } from './leaving.ts';
 import { requestServices } from './requests.ts';
 
 /** How long the cluster may take to become calm after a step. */
@@ -45,6 +46,7 @@ async function* playImpatiently(loaded: LoadedChapter, bench: Bench, left: LeftC
     await finish(step, bench);
     const colours = await lastingColours(bench);
     if (colours.length > 0) left.set(step.id, colours);
+    yield* leaveAndReturn(step, bench);
   }
 }
 
