@@ -166,8 +166,7 @@ class Parser {
     const { text, type } = this.#peek();
     const bashOnly = this.#flavor === 'bash' ? this.#bashCommand() : undefined;
     if (bashOnly) return bashOnly;
-    if (type === 'operator' && text === '(')
-      return (this.#flavor === 'bash' ? undefined : this.#arithmetic()) ?? this.#group('(', ')', true);
+    if (type === 'operator' && text === '(') return this.#group('(', ')', true);
     if (type === 'word') {
       switch (text) {
         case '{':
@@ -248,22 +247,6 @@ class Parser {
     if (this.#isOperator('(') && this.#tokens[this.#at + 1]?.text === ')') this.#at += 2;
     this.#skipNewlines();
     return { type: 'function', name, body: this.#command(), redirections: [] };
-  }
-
-  /** `(( x + 1 ))` of bash. */
-  #arithmetic(): Command | undefined {
-    if (this.#tokens[this.#at + 1]?.text !== '(' || this.#tokens[this.#at + 1]?.type !== 'operator') return undefined;
-    const parts: string[] = [];
-    for (let at = this.#at + 2; at < this.#tokens.length; at++) {
-      const token = this.#tokens[at]!;
-      if (token.text === ')' && this.#tokens[at + 1]?.text === ')') {
-        this.#at = at + 2;
-        return { type: 'arithmetic', expression: parts.join(' '), redirections: [] };
-      }
-      if (token.type === 'newline' || token.type === 'end') return undefined;
-      parts.push(`${token.descriptor ?? ''}${token.text}`);
-    }
-    return undefined;
   }
 
   #group(open: string, close: string, subshell: boolean): Command {

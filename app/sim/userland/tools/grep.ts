@@ -156,6 +156,8 @@ async function searchIn(process: Process, { name, input }: NamedInput, search: S
   // What has come through a pipe does not come again after reopening.
   const keepsCounts = input.keepReadWhile !== undefined && input === process.stdin;
   let [count, number] = (keepsCounts && process.progress.state<readonly [number, number]>()) || [0, 0];
+  const keepCounts = (): void => (keepsCounts ? process.progress.saveLater(() => [count, number]) : undefined);
+  if (number > 0) keepCounts();
   let lastShown: number | undefined;
   let after = 0;
   let isBinary = false;
@@ -163,7 +165,7 @@ async function searchIn(process: Process, { name, input }: NamedInput, search: S
   const show = (line: string, at: number, mark: string): void => {
     if (search.hasContext && search.hasPrinted && lastShown !== at - 1) process.print('--\n');
     [lastShown, search.hasPrinted] = [at, true];
-    if (keepsCounts) process.progress.saveLater(() => [count, number]);
+    keepCounts();
     const prefix = `${withNames ? `${shownName}${mark}` : ''}${flags.has('n') ? `${at}${mark}` : ''}`;
     if (!flags.has('o')) return process.print(`${prefix}${line}\n`);
     expression.lastIndex = 0;
