@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { configMaps } from '../../client/resource-types.ts';
+import { Timeline } from '../../durability/timeline.ts';
 import { ProgramControls } from '../../linux/processes/controls.ts';
 import { SimCluster } from '../../assembly/sim-cluster.ts';
 import { ClusterBench } from '../../testing.ts';
 
-const bench = new ClusterBench({ workers: 1, addons: [] });
+const OPTIONS = { workers: 1, addons: [], seed: 1, speed: 1, paused: true };
+const bench = new ClusterBench(OPTIONS);
 const DAY_MS = 86_400_000;
 
 const script = (text: string, image = 'busybox:1.36') => ({ image, command: ['sh', '-c', text] });
@@ -19,7 +21,7 @@ async function logOf(name: string): Promise<string> {
 async function reopenAfter(awayMs: number, controls?: ProgramControls): Promise<void> {
   const { timeline, clock } = bench.cluster;
   await bench.cluster.close();
-  const options = { workers: 1, addons: [], seed: 1, speed: 1, paused: true, ...(controls && { controls }) };
+  const options = { ...OPTIONS, ...(controls && { controls }) };
   bench.cluster = await SimCluster.create({ ...options, timeline, startAt: clock.now() + awayMs });
 }
 
@@ -65,6 +67,30 @@ describe('a script', () => {
     expect(await bench.exec('box', 'cat /files/colour /tmp/shown')).toBe('greenblue\n');
     const [activity] = bench.cluster.nodes[1]!.engine.activityOf((await bench.pod('box')).metadata.uid, 'box');
     expect(activity!.app.changedFiles).toEqual(['/files/colour']);
+  });
+
+  it('repeats nothing at any entry that is made while its container starts', async () => {
+    const before = new Set(keys());
+    const isNew = (key: string): boolean => !before.has(key);
+    const rows = Array.from({ length: 30 }, (_, row) => `${row}\n`);
+    await bench.run('box', {}, script(`${rows.map((row) => `echo ${row}`).join('')}sleep 1d`));
+    await bench.pass(10);
+    const { timeline } = bench.cluster;
+    const { at } = timeline.entries.find(({ steps }) =>
+      steps.some(([key]) => key.includes('worker-1/processes/') && isNew(key)),
+    )!;
+    const moments = timeline.entries.filter((entry) => entry.at === at).map(({ seq }) => timeline.imageAt(seq));
+    expect(moments.length).toBeGreaterThan(1);
+    for (const base of moments) {
+      await bench.cluster.close();
+      bench.cluster = await SimCluster.create({
+        ...OPTIONS,
+        timeline: new Timeline({ startAt: at, past: { base, entries: [] } }),
+        startAt: at,
+      });
+      await bench.pass(10);
+      expect(await logOf('box')).toBe(rows.join(''));
+    }
   });
 
   it('starts from its beginning after a real restart', async () => {

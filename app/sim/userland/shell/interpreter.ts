@@ -38,7 +38,7 @@ import type { LineHistory } from '../../linux/processes/line-history.ts';
 import { isProcessSubstitution, runWithSubstitutions } from './bash/process-substitution.ts';
 import { runCase, runFor, runIf, runWhile } from './control-flow.ts';
 import { ShellPipe } from './pipes.ts';
-import { Position, type Frame } from './position.ts';
+import { isInFirstInstant, Position, type Frame } from './position.ts';
 import { runSideScript, type SideScript } from './side-scripts.ts';
 
 const encoder = new TextEncoder();
@@ -134,6 +134,7 @@ export class Shell {
   isCondition: boolean;
   /** How many conditions are around the command that runs. */
   #conditions = 0;
+  #hasTicked: boolean;
   /** Memory charged for variables, parameters and functions. */
   #retained = 0;
   /** Status of the last command substitution: what an assignment returns. */
@@ -150,6 +151,7 @@ export class Shell {
     this.frames = parent?.frames.slice(-MAX_INHERITED_FRAMES) ?? [];
     this.traps = new Traps(process);
     this.position = new Position(process);
+    this.#hasTicked = parent !== undefined && parent.#hasTicked;
     this.isCondition = parent !== undefined && parent.#isTesting;
     this.cwd = parent?.cwd ?? process.cwd;
     this.parameters = [...(parent?.parameters ?? [])];
@@ -288,6 +290,8 @@ export class Shell {
   /** Others get their turn when this process has computed for long enough. */
   async tick(): Promise<void> {
     const { process } = this;
+    if (!this.#hasTicked && isInFirstInstant(process)) await process.sleep(0);
+    this.#hasTicked = true;
     const bytes = (this.variables.size + sizeOf(this.parameters)) * TEXT_OVERHEAD + this.functions.size * 1_024;
     process.retain(bytes - this.#retained);
     this.#retained = bytes;

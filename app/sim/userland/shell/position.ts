@@ -103,3 +103,11 @@ export class Position {
     this.#passed[this.#depth - 1] = 0;
   }
 }
+
+/**
+ * When a container starts or is brought back, the components write in the same turn of the clock. A position that is stored then
+ * may fall between a command's effect and the note that it has finished, so a script must first wait for a turn of its own.
+ */
+export function isInFirstInstant({ world }: Process): boolean {
+  return world.appRecord !== undefined && !world.repeatedStart && world.clock.now() === world.startedAt;
+}
