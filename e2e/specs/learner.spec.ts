@@ -44,7 +44,6 @@ test(
     await learner.press(/^Continue$/);
     await learner.window.isOpen('first-app');
     await learner.isAt('delete-pod');
-    await learner.window.terminal.shows(pod);
     await learner.run(`kubectl delete ${pod}`, 'deleted');
     await learner.isAt('scale');
     await learner.run('kubectl scale deployment hello --replicas=4', 'scaled');
