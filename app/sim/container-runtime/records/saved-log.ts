@@ -5,8 +5,8 @@ import type { NodeRecords } from './node-records.ts';
 const KEPT_LINES = 1_000;
 /** A key takes about this much memory, so short lines share one. A new line stores at most this many old bytes again. */
 const PAGE_BYTES = 512;
-/** What a line's time and end take in a page. */
-const LINE_BYTES = 24;
+/** Each line also has its time and its end, which outweigh a short one. */
+const PAGE_LINES = 20;
 
 /** Lines joined, with where each ends. */
 interface PageRecord {
@@ -83,7 +83,7 @@ export class SavedLog {
 
   #append(lines: readonly LogLine[]): void {
     const last = this.#pages.at(-1);
-    const unfinished = last && sizeOf(last.record) < PAGE_BYTES ? this.#pages.pop() : undefined;
+    const unfinished = last && !isFull(last.record) ? this.#pages.pop() : undefined;
     const number = unfinished?.number ?? (last ? last.number + 1 : 0);
     const record = recordOf(unfinished ? [...linesOf(unfinished.record), ...lines] : lines);
     this.#pages.push({ number, record });
@@ -102,7 +102,7 @@ export class SavedLog {
   }
 }
 
-const sizeOf = ({ at, bytes }: PageRecord): number => bytes.length + at.length * LINE_BYTES;
+const isFull = ({ at, bytes }: PageRecord): boolean => bytes.length >= PAGE_BYTES || at.length >= PAGE_LINES;
 
 function recordOf(lines: readonly LogLine[]): PageRecord {
   let end = 0;
