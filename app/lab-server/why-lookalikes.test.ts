@@ -22,8 +22,8 @@ const CASES: Record<string, Manifest[]> = {
   'no-handler': [pod(script('echo up; sleep 7777'))],
   'slow-handler': [pod(script('trap "sleep 25; exit" TERM; while true; do sleep 1; done'))],
   'long-hook': [pod({ lifecycle: { preStop: { sleep: { seconds: 25 } } } })],
-  allow: [cronJob({ image: 'busybx:1.36' })],
-  forbid: [cronJob({ image: 'busybx:1.36' }, 'Forbid')],
+  allow: [cronJob({ image: 'busybx:stable' })],
+  forbid: [cronJob({ image: 'busybx:stable' }, 'Forbid')],
   setting: [cronJob({ envFrom: [{ configMapRef: { name: 'none' } }] })],
 };
 
@@ -49,8 +49,8 @@ it('takes no scheme of a URL for the name of a Service', async () => {
 });
 
 it.each([
-  ['allow', /Jobs that have not finished.*still has the image busybx:1.36.*delete the old ones\.$/],
-  ['forbid', /still has the image busybx:1.36.*delete the old ones\.$/],
+  ['allow', /Jobs that have not finished.*still has the image busybx:stable.*delete the old ones\.$/],
+  ['forbid', /still has the image busybx:stable.*delete the old ones\.$/],
   ['setting', /still has an older template.*ConfigMap none does not exist/],
 ])('names the older template of the Jobs that a corrected CronJob has left: %s', async (namespace, words) => {
   await said(`cronjob/c -n ${namespace}`).toMatch(words);

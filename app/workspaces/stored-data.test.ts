@@ -54,7 +54,7 @@ test('the files of another workspace cannot be opened as an own folder', () => {
 test.each([
   ['text', Buffer.from('hello'), 'bad-archive'],
   ['another zip file', zipSync({ 'a.txt': Buffer.from('a') }), 'bad-archive'],
-  ['a newer export', zipSync(manifest({ version: 7 })), 'data-format'],
+  ['a newer export', zipSync(manifest({ version: 8 })), 'data-format'],
   ['a path outside its folder', zipSync({ ...manifest(), 'files/../stray': Buffer.from('a') }), 'bad-archive'],
 ])('importing %s is refused and leaves nothing', async (_, bytes, code) => {
   writeWhole(at('import.zip'), bytes);
