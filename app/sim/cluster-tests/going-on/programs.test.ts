@@ -93,6 +93,17 @@ describe('a script', () => {
     }
   });
 
+  it('ends once, with its unfinished line, if it is left in the moment of its end', async () => {
+    await bench.run('box', { restartPolicy: 'Never' }, script('printf last; exit 3'));
+    const { engine } = bench.cluster.nodes[1]!;
+    const { uid } = (await bench.pod('box')).metadata;
+    while (engine.logTailsOf(uid, 'box').join('') === '') await bench.cluster.clock.step();
+    await bench.reopen();
+    await bench.pass(10);
+    expect(await logOf('box')).toBe('last');
+    expect((await statusOf('box')).state).toMatchObject({ terminated: { exitCode: 3 } });
+  });
+
   it('starts from its beginning after a real restart', async () => {
     await bench.run('box', {}, script('trap exit TERM; echo begun; sleep 1d'));
     await bench.pass(10);

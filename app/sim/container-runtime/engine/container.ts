@@ -267,6 +267,7 @@ export class Container {
     void main.exited.then(async (code) => {
       await this.#endOthers();
       streams.close();
+      savedProcesses?.noteProgress();
       const rest = this.#startedAt + LEAST_LIFE_MS - clock.now();
       if (rest > 0) await clock.sleep(rest);
       this.#finish(code);

@@ -156,6 +156,7 @@ export class LogSink implements ByteSink {
 
   end(): void {
     if (!this.#ended && this.#rest) this.#store.append(this.#stream, this.#rest);
+    this.#rest = undefined;
     this.#ended = true;
   }
 
