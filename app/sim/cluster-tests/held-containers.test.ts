@@ -6,7 +6,7 @@ it('holds the containers of a resumed cluster until they are released, and repor
   const options = { workers: 1, seed: 1, speed: 1, paused: true, startAt: Date.UTC(2026, 0, 1) };
   const first = await SimCluster.create(options);
   await first.clock.advance(5_000);
-  const containers = [{ name: 'main', image: 'busybox:1.36', command: ['sh', '-c', 'cal; cal; sleep 999'] }];
+  const containers = [{ name: 'main', image: 'busybox:1.36', command: ['sh', '-c', 'while sleep 1; do cal; done'] }];
   const body = { metadata: { name: 'box' }, spec: { containers } };
   await first.adminTransport().send({ method: 'POST', path: '/api/v1/namespaces/default/pods', body, cause: [] });
   await first.clock.advance(10_000);
@@ -30,7 +30,7 @@ it('holds the containers of a resumed cluster until they are released, and repor
     expect(held).toEqual(['main']);
     expect(notices).toEqual([]);
     controls.release();
-    await cluster.clock.advance(100);
+    await cluster.clock.advance(3_000);
     expect(notices).toEqual([{ kind: 'tool', what: 'the command cal', pod: { namespace: 'default', name: 'box' } }]);
   } finally {
     listener.dispose();
